@@ -123,9 +123,10 @@ func (d *Draft) replacements(ch *change, l *Layer) []edit {
 		value := spell.KeepingNames(ch.cell.view.raw.At(at), ch.cell.view.config.At(at), want)
 		ways := []*yamltree.Node{spell.Directive(directives.KeySet, value)}
 		if depth < len(ch.at) && want.Kind == yamltree.List {
-			// `$append` is free of the policy of the list.
-			ways = []*yamltree.Node{spell.Directive(directives.KeyReplace, value),
-				spell.Directive(directives.KeySet, spell.Directive(directives.KeyAppend, value))}
+			ways[0] = spell.Directive(directives.KeyReplace, value)
+		}
+		for _, n := range spell.WithoutPolicies(value) {
+			ways = append(ways, spell.Directive(directives.KeySet, n))
 		}
 		if len(ch.cell.image.Features) > 0 {
 			ways = append(ways, spell.Directive(directives.KeyForce, value))

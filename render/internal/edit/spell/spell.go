@@ -44,6 +44,19 @@ func Directive(name string, value *yamltree.Node) *yamltree.Node {
 	return yamledit.Map(name, value)
 }
 
+// WithoutPolicies returns the ways to write a value whose lists break a policy, as a set with an item twice does.
+// `$append` overrides a policy: the first way has it around the value, and the last one around each list.
+func WithoutPolicies(value *yamltree.Node) []*yamltree.Node {
+	appended := func(n *yamltree.Node) *yamltree.Node {
+		if len(n.Items) == 0 {
+			return n
+		}
+		return Directive(directives.KeyAppend, n)
+	}
+	ways := []*yamltree.Node{appended(value), yamledit.Transform(value, appended)}
+	return slices.DeleteFunc(ways, func(n *yamltree.Node) bool { return n == value })
+}
+
 // IDOf returns a map with the entry that names an item, or nil if no entry tells it from all others.
 func IDOf(list []*yamltree.Node, i int) *yamltree.Node {
 	key, id := items.ID(list[i])
