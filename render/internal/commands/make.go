@@ -37,7 +37,7 @@ tailor.recipe = $(if $(tailor.stale),@$(tailor.$@); $(tailor.build))
 				needs = append(needs, makers[name])
 			} else if name != "" && makeCanName(name) {
 				if needs = append(needs, file(name)); i > 0 {
-					optional = append(optional, file(name)+":\n") // it needs no rule: it may be in the output directory
+					optional = append(optional, fmt.Sprintf(mayBeMissing, file(name)))
 				}
 			}
 		}
@@ -48,6 +48,14 @@ tailor.recipe = $(if $(tailor.stale),@$(tailor.$@); $(tailor.build))
 		}
 	}
 }
+
+// mayBeMissing lets make go on without a file that has no rule: it may be in the output directory. A file that is there
+// gets no such empty rule, because make allows none beside a user's rule with `::`.
+const mayBeMissing = `tailor.file := %s
+ifeq ($(wildcard $(tailor.file)),)
+%[1]s:
+endif
+`
 
 // makeCanName reports whether a path can stand in a rule. The recipe works with any path: rules name files only so that
 // those of the user can make a base or depend on an image.
