@@ -42,6 +42,7 @@ func (p *proof) checkCells() error {
 		}
 	}
 	p.checkStaleConfigs()
+	p.checkExportDir()
 	for _, name := range slices.Sorted(maps.Keys(p.reached)) {
 		p.note("through %s this also changes %s", name, strings.Join(slices.Compact(p.reached[name]), ", "))
 	}

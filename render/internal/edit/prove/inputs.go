@@ -3,7 +3,6 @@ package prove
 import (
 	"cmp"
 	"path"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -49,11 +48,14 @@ func (p *proof) isBaseCell(c bundle.InputChange) bool {
 func (p *proof) checkBaseConfigs(was, now *bundle.Config) {
 	for _, name := range bundle.HostFiles(now.Config) {
 		name = path.Join(path.Dir(now.Path), name)
-		isIt := func(base bundle.BaseConfig) bool { return base.Path == name }
-		if !p.Adds && slices.ContainsFunc(was.BaseConfigs(), isIt) && !slices.ContainsFunc(now.BaseConfigs(), isIt) {
+		if !p.Adds && hasBaseConfig(was, name) && !hasBaseConfig(now, name) {
 			p.refuseLoss(now, p.after.fromRoot(name))
 		}
 	}
+}
+
+func hasBaseConfig(c *bundle.Config, name string) bool {
+	return slices.ContainsFunc(c.BaseConfigs(), func(base bundle.BaseConfig) bool { return base.Path == name })
 }
 
 // checkParents holds that a cell is made from the same cells, unless its config was edited.
@@ -174,30 +176,6 @@ func (p *proof) refuseUnmoved(c *bundle.Config, old, name string) {
 func (p *proof) refuseLoss(c *bundle.Config, name string) {
 	p.refuse(diag.New(CodeUnproved, source.NewPath(c.Cell.Image.Path).Whole(),
 		"`"+c.Output.Slug+"` would lose `"+p.set.Shown(name)+"`", "first change or remove the path that names this file"))
-}
-
-// checkStaleConfigs finds the cells that read an exported config which no cell makes any more. The file is still there,
-// but the next export removes it.
-func (p *proof) checkStaleConfigs() {
-	stale := map[string]bool{}
-	for _, c := range p.before.Configs {
-		stale[filepath.Join(p.before.Dir, c.Path)] = true
-	}
-	for _, c := range p.after.Configs {
-		delete(stale, filepath.Join(p.after.Dir, c.Path))
-	}
-	isStale := func(a *bundle.Asset) bool { return len(stale) > 0 && stale[p.after.target(a.Path)] }
-	var filter bundle.InputFilter
-	for i := range p.after.Configs {
-		if c := &p.after.Configs[i]; filter.Has(c, isStale) {
-			inputs := slices.Collect(c.Inputs())
-			if name := p.after.fromRoot(inputs[slices.IndexFunc(inputs, isStale)].Path); p.Adds {
-				p.note("left to fix: %s reads %s, which no cell makes now", c.Output.Slug, p.set.Shown(name))
-			} else {
-				p.refuseLoss(c, name)
-			}
-		}
-	}
 }
 
 // noteBase mentions a base image that is not at its new path. That is no error: a base may come later.

@@ -7,6 +7,7 @@
 //	snapshot.go  all cells of one view, with their files and errors
 //	errors.go    which new errors the edit has caused
 //	cells.go     which cells may differ, and inputs.go which of their files
+//	exported.go  cells that read the exported config of another one
 //	unseen.go    readers that no bundle shows: sparse checkouts, and paths that scripts compute
 //	deletions.go which unused files can go, and which comments would be lost
 package prove
