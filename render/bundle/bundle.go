@@ -114,7 +114,7 @@ type Config struct {
 	Parents []Parent
 	// Digest is a hash of everything that the image is made from.
 	Digest string
-	// Withheld are the permissions that a new file with the config does not get, because one of its sources is private.
+	// Withheld are the permissions that a file with the config does not get, because one of its sources is private.
 	Withheld fs.FileMode
 
 	inputs   *inputs

@@ -3,11 +3,13 @@ package engine
 import (
 	"cmp"
 	"context"
+	"io/fs"
 	"os/exec"
 	"path/filepath"
 	"runtime"
 
 	"tailor/internal/command"
+	"tailor/internal/view"
 	"tailor/internal/work"
 	"tailor/render"
 	"tailor/render/diff"
@@ -37,7 +39,7 @@ func Report(ctx context.Context, o Options, r ReportOptions) ([]byte, Diagnostic
 			if !s.OK() {
 				return nil, nil
 			}
-			return s.page(ctx, r, w.Dir(), func() (*report.Data, error) {
+			return s.page(ctx, r, w, func() (*report.Data, error) {
 				return report.Gather(plan, renderings, nil, s.Printer.Path), nil
 			})
 		})
@@ -50,7 +52,7 @@ func (s *run) reportChanges(ctx context.Context, r ReportOptions) ([]byte, error
 	if err != nil || !s.OK() {
 		return nil, err
 	}
-	return s.page(ctx, r, to.Place.Dir, func() (*report.Data, error) {
+	return s.page(ctx, r, to.Plan.Workspace(), func() (*report.Data, error) {
 		renderings := renderingsOf(to.Cells)
 		data := report.Gather(to.Plan, renderings, renderingsOf(from.Cells), to.Path)
 		err := data.Compare(diff.Compare(from.Side, to.Side), renderings)
@@ -58,15 +60,15 @@ func (s *run) reportChanges(ctx context.Context, r ReportOptions) ([]byte, error
 	})
 }
 
-// page makes the page about the workspace in a directory, and writes it where the options say.
+// page makes the page about a workspace, and writes it where the options say.
 func (s *run) page(
-	ctx context.Context, r ReportOptions, dir string, gather func() (*report.Data, error),
+	ctx context.Context, r ReportOptions, w *render.Workspace, gather func() (*report.Data, error),
 ) ([]byte, error) {
 	var content []byte
 	failure, err := work.Await(ctx, "making the page", func() error {
 		data, err := gather()
 		if err == nil && len(data.Images) > 0 {
-			data.Title = filepath.Base(dir)
+			data.Title = filepath.Base(w.Dir())
 			content, err = data.Page()
 		}
 		return err
@@ -77,7 +79,7 @@ func (s *run) page(
 	case content == nil:
 		s.Misuse(s.Origin, "no selected cell has a config to report on", "select an image without `operation: convert`")
 	case r.Output != "":
-		if err := output.Page(r.Output, content); err != nil {
+		if err := output.PrivatePage(r.Output, content, withheld(w)); err != nil {
 			return nil, err
 		}
 		s.Notify("wrote " + shownPath(r.Output))
@@ -86,6 +88,17 @@ func (s *run) page(
 		}
 	}
 	return content, nil
+}
+
+// withheld returns the permissions that a page lacks because a source that it may quote is private.
+func withheld(w *render.Workspace) (bits fs.FileMode) {
+	files, _, _ := w.Inputs()
+	for _, name := range files {
+		if info := w.Info(name); info != nil {
+			bits |= view.Withheld(info.Mode())
+		}
+	}
+	return bits
 }
 
 // renderingsOf returns the cells that have a config.

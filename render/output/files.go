@@ -2,6 +2,7 @@ package output
 
 import (
 	"bytes"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"time"
@@ -9,8 +10,10 @@ import (
 	"tailor/render"
 )
 
-// Replace writes a text into a file. It creates the file and its directory if necessary.
-func Replace(name string, content []byte) error {
+// Replace writes a text into a file, which keeps its mode. It creates the file and its directory if necessary.
+func Replace(name string, content []byte) error { return replaceFile(name, content, 0) }
+
+func replaceFile(name string, content []byte, withheld fs.FileMode) error {
 	if render.InGit(render.WithoutLinks(name)) {
 		d := fault(CodeInTheWay, filepath.Dir(name), filepath.Base(name), "cannot write `"+name+"`: "+errIsGit.Error(),
 			"choose another directory")
@@ -21,7 +24,10 @@ func Replace(name string, content []byte) error {
 		var dir *os.File
 		if dir, err = os.Open(filepath.Dir(name)); err == nil {
 			defer dir.Close()
-			err = writeFile(dir, filepath.Base(name), false, text(content))
+			old, _ := os.Lstat(name)
+			err = replace(dir, filepath.Base(name), false, func(temp string) error {
+				return createLike(dir, temp, old, withheld, false, content)
+			})
 		}
 	}
 	if err != nil {
@@ -56,14 +62,17 @@ func Touch(name string, at time.Time) error {
 const generator = `<meta name="generator" content="tailor">`
 
 // Page writes a page of HTML. It replaces one that tailor wrote, and no other file or link.
-func Page(name string, content []byte) error {
+func Page(name string, content []byte) error { return PrivatePage(name, content, 0) }
+
+// PrivatePage is [Page] for one that must lack some permissions.
+func PrivatePage(name string, content []byte, withheld fs.FileMode) error {
 	info, err := os.Lstat(name)
 	if err == nil && !render.InGit(render.WithoutLinks(name)) && (!info.Mode().IsRegular() || !isPage(name)) {
 		d := fault(CodeInTheWay, filepath.Dir(name), filepath.Base(name), "`"+name+"` is not a page that tailor wrote",
 			"remove it, or choose another name with `--output`")
 		return &d
 	}
-	return Replace(name, content)
+	return replaceFile(name, content, withheld)
 }
 
 func isPage(name string) bool {

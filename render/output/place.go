@@ -71,24 +71,18 @@ func (c *Changes) place(ch *Change, dir *directory) error {
 	return replace(dir.File, name, isNew, create)
 }
 
-// createConfig creates a config, with the mode of the file that it will replace.
+// createConfig creates a config, with the mode of the file that it will replace. That of an exported config is the
+// user's to choose; a rendered one becomes private with its sources.
 func (c *Changes) createConfig(dir *directory, name string, ch *Change) error {
 	content := ch.ownText()
 	if content == nil {
 		content = dir.content(ch.config)
 	}
-	if ch.info == nil {
-		return createFile(dir.File, name, 0o666&^ch.config.Withheld, c.want.Sync, text(content))
+	withheld := ch.config.Withheld
+	if ch.info != nil && c.want.Command == "export" {
+		withheld = 0
 	}
-	return createWithMode(dir.File, name, ch.info.Mode().Perm(), c.want.Sync, content)
-}
-
-// createWithMode creates a file with exactly some permissions.
-func createWithMode(dir *os.File, name string, mode fs.FileMode, sync bool, content []byte) error {
-	return createFile(dir, name, mode, sync, func(to *os.File) error {
-		_ = to.Chmod(mode) // for the bits that the umask took; not every file system has them
-		return text(content)(to)
-	})
+	return createLike(dir.File, name, ch.info, withheld, c.want.Sync, content)
 }
 
 // createCopy creates the copy of a file. It is private until it is whole.

@@ -116,3 +116,19 @@ func namesIn(root *os.Root, dir string) []string {
 	names, _ := file.Readdirnames(0)
 	return names
 }
+
+// createLike creates a file with the permissions of another one, less some. Without one, the umask decides.
+func createLike(dir *os.File, name string, old fs.FileInfo, withheld fs.FileMode, sync bool, content []byte) error {
+	if old == nil || !old.Mode().IsRegular() {
+		return createFile(dir, name, 0o666&^withheld, sync, text(content))
+	}
+	return createWithMode(dir, name, old.Mode().Perm()&^withheld, sync, content)
+}
+
+// createWithMode creates a file with exactly some permissions.
+func createWithMode(dir *os.File, name string, mode fs.FileMode, sync bool, content []byte) error {
+	return createFile(dir, name, mode, sync, func(to *os.File) error {
+		_ = to.Chmod(mode) // for the bits that the umask took; not every file system has them
+		return text(content)(to)
+	})
+}
