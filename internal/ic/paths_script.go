@@ -57,6 +57,7 @@ func ScriptPaths(script string) []ScriptPath {
 		s.word(word)
 	}
 	s.fromEntered(lines, words)
+	s.fromJoined(code)
 	if s.located || has(ConfigMount+"/*") || has(ConfigMount+"/.") {
 		s.wholeDirectories(code)
 	}
@@ -137,10 +138,8 @@ func afterVariable(word string) (rest string, ok bool) {
 }
 
 func (s *scriptScan) add(p ScriptPath) {
-	if at := strings.IndexAny(p.Path, "${%"); at >= 0 && !p.FileOnly {
-		if start := (ScriptPath{Path: p.Path[:at], Mounted: p.Mounted, Computed: true}); !s.seen[start] {
-			s.seen[start], s.paths = true, append(s.paths, start)
-		}
+	if at := strings.IndexAny(p.Path, "${%"); at >= 0 && (!p.FileOnly || strings.Contains(p.Path[:at], "/")) {
+		s.addComputed(p.Path[:strings.IndexAny(p.Path, "${%*?[")], p.Mounted)
 	}
 	isNamed := strings.ContainsFunc(p.Path, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) })
 	isLiteral := p.Mounted || !strings.Contains(p.Path, "$") // a name may have a `$`

@@ -122,6 +122,10 @@ func (t *WorkTree) Ignores(name string) bool {
 // Keeps returns the mode that a commit would give to a file. It returns false if git ignores the file, or the one that
 // it links to. name is absolute, and mode is the mode on the disk.
 func (t *WorkTree) Keeps(name string, mode fs.FileMode) (fs.FileMode, bool) {
+	if mode&fs.ModeSymlink != 0 {
+		dir, _ := filepath.EvalSymlinks(filepath.Dir(name)) // it has the link
+		return mode, !t.Ignores(name) && !t.Ignores(filepath.Join(dir, filepath.Base(name)))
+	}
 	target, err := filepath.EvalSymlinks(name)
 	if err != nil || t.top() == nil {
 		return mode, true

@@ -57,7 +57,7 @@ type Options struct {
 	// Packed leaves out the Text of each [Config], and keeps it in a fraction of the memory for [Config.Content].
 	Packed bool
 	// ByStamp takes the identity, size and time of a file on the disk for its content, which is not read. Such digests
-	// only serve to compare two views at one moment.
+	// only serve to compare two views at one moment, so generated files count too.
 	ByStamp bool
 	// Git, if set, makes digests for a comparison with a revision: only what git keeps counts. That leaves out ignored
 	// files, empty directories and set-id bits. Do not write such a bundle.
@@ -67,6 +67,7 @@ type Options struct {
 // Git knows the files of a working tree as git sees them.
 type Git interface {
 	// Keeps returns the mode that a commit would give to a file, or false if git ignores the file. name is absolute.
+	// With the mode of a link it answers for the link itself.
 	Keeps(name string, mode fs.FileMode) (fs.FileMode, bool)
 }
 

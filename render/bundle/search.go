@@ -79,6 +79,7 @@ func (s *search) visit(name, shown string) {
 	if s.skips(name) {
 		return
 	}
+	defer s.countLinks(name, len(s.counted))
 	info, err := searchedFS{s.finder}.Stat(name)
 	s.missing = isMissing(err)
 	switch {
@@ -212,7 +213,7 @@ func (s *search) take(a *Asset, generated bool) {
 	}
 	a.Optional = a.Optional || generated
 	s.assets = append(s.assets, a)
-	if !generated && !a.ignored {
+	if (!generated || s.o.ByStamp) && !a.ignored {
 		s.counted = append(s.counted, a)
 	}
 }

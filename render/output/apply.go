@@ -15,6 +15,7 @@ import (
 	"syscall"
 
 	"tailor/internal/layout"
+	"tailor/internal/view"
 	"tailor/internal/work"
 	"tailor/render/bundle"
 )
@@ -113,8 +114,12 @@ func (c *Changes) remove(ctx context.Context, needed map[string]bool) {
 	for _, name := range c.alreadyGone {
 		removeDirs(c.root, name, needed)
 	}
+	c.inherited = map[string]fs.FileMode{}
 	for _, ch := range c.Files {
 		if ch.Status == Stale {
+			if c.want.Command == "export" {
+				c.inherited[ch.Image] |= view.Withheld(ch.info.Mode())
+			}
 			c.change(ctx, ch, func() error {
 				err := c.isAsSeen(ch)
 				if err == nil {

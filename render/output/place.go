@@ -78,7 +78,7 @@ func (c *Changes) createConfig(dir *directory, name string, ch *Change) error {
 	if content == nil {
 		content = dir.content(ch.config)
 	}
-	withheld := ch.config.Withheld
+	withheld := ch.config.Withheld | c.inherited[ch.Image]
 	if ch.info != nil && c.want.Command == "export" {
 		withheld = 0
 	}

@@ -102,6 +102,6 @@ func WriteUntracked(file string, content []byte, mode fs.FileMode) error {
 		}
 	}
 	return replace(dir, filepath.Base(file), false, func(temp string) error {
-		return createWithMode(dir, temp, mode, false, content)
+		return createFile(dir, temp, mode, false, textWithMode(content, mode))
 	})
 }

@@ -117,18 +117,22 @@ func namesIn(root *os.Root, dir string) []string {
 	return names
 }
 
-// createLike creates a file with the permissions of another one, less some. Without one, the umask decides.
+// createLike creates a file with the group and the permissions of another one, less some. Without one, the umask
+// decides.
 func createLike(dir *os.File, name string, old fs.FileInfo, withheld fs.FileMode, sync bool, content []byte) error {
 	if old == nil || !old.Mode().IsRegular() {
 		return createFile(dir, name, 0o666&^withheld, sync, text(content))
 	}
-	return createWithMode(dir, name, old.Mode().Perm()&^withheld, sync, content)
+	return createFile(dir, name, 0o600, sync, func(to *os.File) error {
+		takeOwner(to, old)
+		return textWithMode(content, old.Mode().Perm()&^withheld)(to)
+	})
 }
 
-// createWithMode creates a file with exactly some permissions.
-func createWithMode(dir *os.File, name string, mode fs.FileMode, sync bool, content []byte) error {
-	return createFile(dir, name, mode, sync, func(to *os.File) error {
-		_ = to.Chmod(mode) // for the bits that the umask took; not every file system has them
-		return text(content)(to)
-	})
+// textWithMode fills a file, and gives it exactly some permissions.
+func textWithMode(content []byte, mode fs.FileMode) func(*os.File) error {
+	return func(file *os.File) error {
+		_ = file.Chmod(mode) // not every file system has them
+		return text(content)(file)
+	}
 }

@@ -64,7 +64,9 @@ func inPlaceOf(now *checkout, tree *revision.Tree) checkedOut {
 
 // Keeps implements [bundle.Git].
 func (c checkedOut) Keeps(name string, mode fs.FileMode) (fs.FileMode, bool) {
-	name = view.WithoutLinks(c, name)
+	if mode&fs.ModeSymlink == 0 {
+		name = view.WithoutLinks(c, name)
+	}
 	return mode, c.tree.Covers(name) && c.ignored[name] == nil
 }
 

@@ -82,6 +82,7 @@ type run struct {
 	models        map[string]string  // for each new value of an axis the old one that it starts from
 	formerly      map[string]string  // the old slugs of cells that only get another one
 	spared        map[string]bool    // files in which no change may be placed
+	keepsOutputs  bool               // a config with another format does not change them
 	out           strings.Builder
 	notes         string // of the proof
 }

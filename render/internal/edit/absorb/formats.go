@@ -66,7 +66,7 @@ func (r *run) changeFormats(ctx context.Context) error {
 	}
 	for _, c := range r.now.configs {
 		format := r.newFormat(c)
-		if format != "" && (namesFormat(c.Cell.Image) || len(r.spared) > 0) {
+		if format != "" && (namesFormat(c.Cell.Image) || r.keepsOutputs) {
 			fmt.Fprintln(&r.out, diag.Clean(c.Output.File+": it is written for "+format+"; change `outputs` yourself"))
 		} else if format != "" {
 			formats[c.Output.Slug] = format

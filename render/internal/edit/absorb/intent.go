@@ -12,29 +12,31 @@ import (
 )
 
 // attempt calls edit with a new run. If the proof refuses the change of some files, it starts anew and spares them. If
-// no attempt passes, the error is the last refusal.
+// a run fails that has changed `outputs`, it starts anew without that. If no attempt passes, the error is the last
+// refusal.
 func attempt(ctx context.Context, set *changeset.Set, edit func(*run) error) (*run, error) {
 	var refused error
-	for spared := map[string]bool{}; ; set.Reset() {
+	for spared, isRetry := map[string]bool{}, false; ; isRetry = true {
 		r, err := begin(ctx, set)
 		if err != nil {
 			return nil, err
 		}
-		r.spared = maps.Clone(spared)
+		r.spared, r.keepsOutputs = maps.Clone(spared), isRetry
 		err = edit(r)
 		r.now.w.Close()
 		if err == nil {
 			return r, nil
 		}
-		if refusal, ok := errors.AsType[*prove.Refusal](err); ok {
+		if refusal, ok := errors.AsType[*prove.Refusal](err); ok && len(r.reformatted) == 0 {
 			refused = err
 			for _, name := range refusal.Files {
 				spared[name] = true
 			}
 		}
-		if len(spared) == len(r.spared) {
+		if len(spared) == len(r.spared) && len(r.reformatted) == 0 {
 			return nil, cmp.Or(refused, err)
 		}
+		set.Reset()
 	}
 }
 

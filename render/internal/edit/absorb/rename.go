@@ -37,6 +37,11 @@ func Rename(ctx context.Context, set *changeset.Set, image string, old matrix.Pa
 	if err := r.reopen(ctx, err); err != nil {
 		return "", cmp.Or(r.before.err, err)
 	}
+	for _, c := range r.now.all { // a cell did not render if its included files were moved first
+		if _, ok := goals[c.Output.Slug]; !ok && r.before.err != nil && r.before.bySlug[c.Output.Slug].Cell == nil {
+			goals[c.Output.Slug] = prove.Goal{}
+		}
+	}
 	err = r.prove(ctx, goals)
 	return r.out.String() + r.notes, err
 }

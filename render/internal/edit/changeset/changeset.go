@@ -39,6 +39,7 @@ type Change struct {
 	Mode fs.FileMode `json:"mode"`
 
 	withheld fs.FileMode // see [Set.MadeFrom]
+	original string      // the path of the file that it is a copy of, or ""
 }
 
 // Set is a set of changes that are not written yet.
@@ -147,6 +148,7 @@ func (s *Set) Copy(from, to string) error {
 		return err
 	}
 	s.files[to].Mode, s.files[to].withheld = cmp.Or(s.files[to].Mode, c.Mode), c.withheld
+	s.files[to].original = cmp.Or(c.original, from)
 	return nil
 }
 
@@ -171,7 +173,7 @@ func (s *Set) Exposed() (names []string) {
 // Reset takes all changes out of the set.
 func (s *Set) Reset() {
 	for _, c := range s.files {
-		if c.After, c.withheld = c.Before, 0; c.Before == nil {
+		if c.After, c.withheld, c.original = c.Before, 0, ""; c.Before == nil {
 			c.Mode = 0
 		}
 	}

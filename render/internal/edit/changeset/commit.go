@@ -3,6 +3,7 @@ package changeset
 import (
 	"cmp"
 	"context"
+	"errors"
 	"io/fs"
 	"maps"
 	"os"
@@ -11,10 +12,12 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"syscall"
 	"testing/fstest"
 
 	otiai "github.com/otiai10/copy"
 
+	"tailor/internal/view"
 	"tailor/render"
 	"tailor/render/bundle"
 )
@@ -147,10 +150,40 @@ func (c Change) finish(root *os.Root, staged string) error {
 			return err
 		}
 	}
-	if err := root.MkdirAll(path.Dir(c.Path), fs.ModePerm); err != nil {
+	like := cmp.Or(c.original, c.Path)
+	ownLike(root, staged, like)
+	if err := mkdirLike(root, path.Dir(c.Path), path.Dir(like)); err != nil {
 		return err
 	}
 	return root.Rename(staged, c.Path)
+}
+
+// ownLike gives a file the owner and the group of another one, as far as this user may.
+func ownLike(root *os.Root, name, like string) {
+	if info, err := root.Stat(like); err == nil {
+		if of, ok := info.Sys().(*syscall.Stat_t); ok && root.Lchown(name, int(of.Uid), int(of.Gid)) != nil {
+			_ = root.Lchown(name, -1, int(of.Gid))
+		}
+	}
+}
+
+// mkdirLike makes a directory and those above it. Each is as private as its counterpart in another path.
+func mkdirLike(root *os.Root, dir, like string) error {
+	if _, err := root.Stat(dir); !errors.Is(err, fs.ErrNotExist) || dir == "." {
+		return err
+	}
+	mode := fs.ModePerm
+	if info, err := root.Stat(like); err == nil {
+		mode &^= view.Withheld(info.Mode())
+	}
+	err := mkdirLike(root, path.Dir(dir), path.Dir(like))
+	if err == nil {
+		err = root.Mkdir(dir, mode)
+	}
+	if err == nil {
+		ownLike(root, dir, like)
+	}
+	return err
 }
 
 // check returns why the change cannot be made.

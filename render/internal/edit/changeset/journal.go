@@ -1,42 +1,25 @@
 package changeset
 
 import (
-	"context"
 	"crypto/sha256"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io/fs"
 	"maps"
 	"os"
 	"path"
 	"slices"
 	"strconv"
-	"time"
 
 	"tailor/internal/diag"
-	"tailor/internal/revision"
 	"tailor/internal/source"
 	"tailor/render"
 	"tailor/render/bundle"
-	"tailor/render/output"
 )
 
 // Journal is the file in the root of a workspace that has the changes while they are written. One that stays is that of
 // a killed run.
 const Journal = bundle.Reserved + "journal.json"
-
-// Begin waits for other commands that change sources, and takes back the changes of one that was killed halfway. It
-// tells say what it does. Call it before you read the workspace, and release after Commit.
-func (s *Set) Begin(ctx context.Context, say func(string)) (release func(), _ error) {
-	const patience = 30 * time.Second
-	release = output.Turn(ctx, s.place.Dir, patience)
-	if err := s.inRoot(func(root *os.Root) error { return s.recoverRun(ctx, root, say) }); err != nil {
-		release()
-		return nil, err
-	}
-	return release, nil
-}
 
 // Unfinished reports a journal. That is an error if the sources are half changed, and otherwise a warning.
 func (s *Set) Unfinished() (found []diag.Diagnostic) {
@@ -64,8 +47,8 @@ func (s *Set) Unfinished() (found []diag.Diagnostic) {
 type progress struct {
 	made, pending []Change
 	saved         []Change // somebody has given the file a third content, which is their After
-	// begun is true if a change was made, and unfinished if one was not, also in a file that was saved since.
-	begun, unfinished bool
+	builtOn       []Change // those of them that the run had written by then
+	unfinished    bool     // a change was not made, also in a file that was saved since
 }
 
 func progressOf(root *os.Root, changes []Change) (p progress) {
@@ -74,10 +57,13 @@ func progressOf(root *os.Root, changes []Change) (p progress) {
 		case c.check(root) == nil:
 			p.pending, p.unfinished = append(p.pending, c), true
 		case c.reversed().check(root) == nil:
-			p.made, p.begun = append(p.made, c), true
+			p.made = append(p.made, c)
 		default:
-			waits := c.After == nil || isStaged(root, c.Path, i)
-			p.begun, p.unfinished = p.begun || !waits, p.unfinished || waits
+			if c.After == nil || isStaged(root, c.Path, i) {
+				p.unfinished = true
+			} else {
+				p.builtOn = append(p.builtOn, c)
+			}
 			c.After, _, _ = read(root, c.Path)
 			p.saved = append(p.saved, c)
 		}
@@ -85,7 +71,7 @@ func progressOf(root *os.Root, changes []Change) (p progress) {
 	return p
 }
 
-func (p progress) isHalfway() bool { return p.begun && p.unfinished }
+func (p progress) isHalfway() bool { return len(p.made)+len(p.builtOn) > 0 && p.unfinished }
 
 // isStaged reports whether the new content of the change with an index still waits to be renamed.
 func isStaged(root *os.Root, name string, index int) bool {
@@ -115,78 +101,6 @@ func (s *Set) some(changes []Change) string {
 		names[i] = diag.Clean(s.Shown(c.Path))
 	}
 	return diag.Some(names, 5)
-}
-
-// recoverRun ends the run of a journal, if there is one.
-func (s *Set) recoverRun(ctx context.Context, root *os.Root, say func(string)) error {
-	_ = root.Remove(temporary(Journal)) // mostly there is none
-	changes, err := readJournal(root)
-	if err != nil {
-		return s.Fault(Journal, err)
-	} else if changes == nil {
-		return nil
-	}
-	p := progressOf(root, changes)
-	switch {
-	case !p.isHalfway() || p.made == nil:
-		if err := closeJournal(root, changes); err != nil {
-			return s.Fault(Journal, err)
-		}
-		say("removed the journal of a stopped run; the sources stay as they are")
-	case s.isCommitted(ctx, slices.Concat(p.made, p.saved)):
-		d := diag.New(render.CodeUnfinished, source.NewPath(Journal).Whole(),
-			"a stopped run has changed a part of the sources, and that part is committed",
-			"tailor takes back no commit: finish or revert the change yourself, then remove `"+s.Shown(Journal)+"`")
-		d.Notes = s.notesOn(p)
-		return &d
-	default:
-		if err := s.undo(ctx, root, changes); err != nil {
-			return err
-		}
-		say("took back what a stopped run did to " + s.some(p.made))
-	}
-	if len(p.saved) > 0 {
-		say("check what was saved since that run, which stays: " + s.some(p.saved))
-	}
-	return nil
-}
-
-// isCommitted reports whether HEAD has the result of one of the changes.
-func (s *Set) isCommitted(ctx context.Context, changes []Change) bool {
-	repo, err := revision.Find(ctx, s.place.Dir)
-	if err != nil {
-		return !errors.Is(err, revision.ErrNoRepository) && !errors.Is(err, revision.ErrNoGit)
-	}
-	head, err := repo.Open(ctx, "HEAD")
-	if err != nil {
-		_, hasNoCommit := errors.AsType[*revision.UnknownError](err)
-		return !hasNoCommit
-	}
-	defer head.Close()
-	return slices.ContainsFunc(changes, func(c Change) bool {
-		text, err := fs.ReadFile(head, s.Absolute(c.Path))
-		if c.After == nil {
-			return err != nil && repo.Had(ctx, path.Join(repo.Prefix, c.Path))
-		}
-		return err == nil && source.New("", text).Text == source.New("", c.After).Text // git may change line ends
-	}) || head.Err() != nil
-}
-
-// undo takes back the changes that were made, except in files that were saved since. Then it removes the journal.
-func (s *Set) undo(ctx context.Context, root *os.Root, changes []Change) error {
-	back := progressOf(root, changes).made
-	for i, c := range back {
-		back[i] = c.reversed()
-	}
-	if len(back) > 0 {
-		if err := s.apply(context.WithoutCancel(ctx), root, back); err != nil {
-			return err
-		}
-	}
-	if err := closeJournal(root, changes); err != nil {
-		return s.Fault(Journal, err)
-	}
-	return nil
 }
 
 // readJournal returns nil if there is no journal.

@@ -10,6 +10,7 @@ import (
 	"tailor/internal/items"
 	"tailor/internal/yamltree"
 	"tailor/matrix"
+	"tailor/render"
 	"tailor/render/internal/edit/cover"
 )
 
@@ -140,10 +141,13 @@ func (d *Draft) noPlace(ch *change) error {
 	at := cmp.Or(ch.now, ch.cell.Want.At(parent(ch.wanted))).Shown(nil)
 	fault := diag.New(CodeNoPlace, at, "no fragment can change `"+ch.name+"` for `"+ch.cell.Output.Slug+"` alone",
 		"change the source yourself, or make the same edit in all configs that have this value")
+	fault.Notes = []string{"it has `$force` or comes from a feature, or other cells have the same files"}
 	if n := cmp.Or(ch.old, ch.cell.view.config.At(parent(ch.at))); !n.Span.IsZero() && n.Span.File.Path != "" {
 		fault.Labels = append(fault.Labels, diag.Label{Span: n.Shown(nil), Text: "it comes from here"})
+		if others := d.inTheWay(ch, n.Span.File.Path); others != nil {
+			fault.Notes = append(fault.Notes, "that file is also a source of "+diag.Some(others, 3))
+		}
 	}
-	fault.Notes = []string{"it has `$force` or comes from a feature, or other cells have the same files"}
 	ch.cell.Want.Walk(func(n *yamltree.Node) {
 		for _, e := range n.Entries {
 			if strings.HasPrefix(e.Key.Name, "$") {
@@ -153,4 +157,21 @@ func (d *Draft) noPlace(ch *change) error {
 		}
 	})
 	return &fault
+}
+
+// inTheWay returns the slugs of the cells that use a file, also through a link, and do not need a change.
+func (d *Draft) inTheWay(ch *change, file string) (slugs []string) {
+	target := render.WithoutLinks(d.set.Absolute(file))
+	for name, users := range d.users {
+		if render.WithoutLinks(d.set.Absolute(name)) != target {
+			continue
+		}
+		for _, c := range users {
+			if !slices.ContainsFunc(c.changes, func(other *change) bool { return other.key == ch.key }) {
+				slugs = append(slugs, c.Output.Slug)
+			}
+		}
+	}
+	slices.Sort(slugs)
+	return slices.Compact(slugs)
 }

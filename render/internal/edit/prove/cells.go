@@ -7,7 +7,6 @@ import (
 
 	"tailor/internal/diag"
 	"tailor/internal/source"
-	"tailor/internal/view"
 	"tailor/internal/yamltree"
 	"tailor/render/bundle"
 )
@@ -30,10 +29,11 @@ func (p *proof) checkCells() error {
 		case was == nil:
 			p.checkNewInputs(now)
 		case was.Digest != now.Digest:
-			p.checkBaseConfigs(was, now)
+			p.checkNamed(was, now)
 			p.checkMoved(goal, was, now)
 			p.checkParents(goal, was, now)
 			p.checkInputs(goal, was, now)
+			p.noteBase(was.Cell.ResolvedBase().Path, now)
 		}
 	}
 	for i := range p.before.Configs {
@@ -89,9 +89,13 @@ func (p *proof) refuseCell(s *snapshot, c *bundle.Config, verb string) {
 			return
 		}
 	}
+	sources := c.Entry().Sources
+	if was := p.before.bySlug[c.Output.Slug]; was != nil { // one may be deleted
+		sources = append(sources, was.Entry().Sources...)
+	}
 	var files []string
-	for _, name := range append(c.Entry().Sources, s.w.Marker()) {
-		if change, ok := p.changes[view.WithoutLinks(s.w.View(), p.set.Absolute(name))]; ok {
+	for _, name := range append(sources, s.w.Marker()) {
+		if change, ok := p.changes[s.resolved(name)]; ok {
 			files = append(files, change.Path)
 		}
 	}

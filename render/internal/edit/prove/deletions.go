@@ -53,7 +53,11 @@ func (p *proof) reasonToKeep(name string, readers, kept map[string]bool) string 
 		return ", because what the sparse checkout hides may read it"
 	case p.startsWith(name, p.after.Unlisted...):
 		return ", because an image may read it " + unlisted
-	case len(lostComments(name, text, kept)) > 0:
+	case p.after.isNamedInSources(name):
+		return ", because a source still names it"
+	case p.isBesideExcluded(name):
+		return ", because an image in `images.exclude` may read it"
+	case len(p.lostComments(name, text, kept)) > 0:
 		return ", because it has comments"
 	}
 	return ""
@@ -80,7 +84,7 @@ func (p *proof) readers() map[string]bool {
 func (p *proof) noteLostComments() {
 	kept := p.after.comments()
 	for _, c := range p.set.Changes() {
-		if lost := lostComments(c.Path, c.Before, kept); len(lost) > 0 {
+		if lost := p.lostComments(c.Path, c.Before, kept); len(lost) > 0 {
 			p.note("these comments leave %s:", p.set.Shown(c.Path))
 			for _, line := range lost {
 				fmt.Fprintln(&p.notes, "  "+diag.Clean(line))
@@ -90,8 +94,12 @@ func (p *proof) noteLostComments() {
 }
 
 // lostComments returns the comments of a YAML file that are not among the kept ones.
-func lostComments(name string, text []byte, kept map[string]bool) []string {
-	if _, isYAML := source.YAMLStem(name); !isYAML {
+func (p *proof) lostComments(name string, text []byte, kept map[string]bool) []string {
+	includes := func(img *render.Image) bool {
+		documents, _ := img.Included()
+		return slices.Contains(documents, name)
+	}
+	if _, isYAML := source.YAMLStem(name); !isYAML && !slices.ContainsFunc(p.before.w.Images, includes) {
 		return nil
 	}
 	doc, _ := yamledit.Open(name, text)

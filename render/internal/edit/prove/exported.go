@@ -22,7 +22,7 @@ func (p *proof) checkExportDir() {
 		ic.Chain(name, func(base string) *yamltree.Node {
 			was, now := before[base], after[base]
 			switch shown := path.Join(p.after.w.Settings.ExportDir, path.Base(base)); {
-			case was == nil || base == name || hasBaseConfig(c, was.Path):
+			case was == nil || base == name || baseConfig(c, was.Path) != nil:
 			case now == nil:
 				p.loseConfig(c, shown)
 			case was.Digest != now.Digest:

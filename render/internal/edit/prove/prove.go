@@ -7,6 +7,7 @@
 //	snapshot.go  all cells of one view, with their files and errors
 //	errors.go    which new errors the edit has caused
 //	cells.go     which cells may differ, and inputs.go which of their files
+//	paths.go     the files that a changed cell names, which must still be there
 //	exported.go  cells that read the exported config of another one
 //	unseen.go    readers that no bundle shows: sparse checkouts, and paths that scripts compute
 //	deletions.go which unused files can go, and which comments would be lost
@@ -111,6 +112,7 @@ func Check(ctx context.Context, set *changeset.Set, in Intent) (notes string, er
 			return "", err
 		}
 	}
+	p.noteLeftBehind()
 	p.noteLostComments()
 	for _, name := range set.Exposed() {
 		p.note("%s gets values from a private file and keeps its mode; `chmod go= %s` hides them",

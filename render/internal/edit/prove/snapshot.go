@@ -91,11 +91,39 @@ func errorsIn(report *diag.Report) []diag.Diagnostic {
 func (s *snapshot) exists() bool { return s.w.File(s.w.Marker()) != nil }
 
 // target returns the file of the view that a path of the bundle leads to.
-func (s *snapshot) target(name string) string {
+func (s *snapshot) target(name string) string { return s.resolved(filepath.Join(s.Dir, name)) }
+
+// resolved is target for a path from the root of the workspace, or an absolute one.
+func (s *snapshot) resolved(name string) string {
 	if s.targets[name] == "" {
-		s.targets[name] = view.WithoutLinks(s.w.View(), filepath.Join(s.Dir, name))
+		s.targets[name] = view.WithoutLinks(s.w.View(), relpath.Resolve(s.w.Dir(), name))
 	}
 	return s.targets[name]
+}
+
+// filesOf returns the inputs and base files of some cells, as paths from the root, by the names of their images.
+func (s *snapshot) filesOf(takes func(slug string) bool) map[string]map[string]bool {
+	all := map[string]map[string]bool{}
+	var once bundle.InputFilter
+	for slug, c := range s.bySlug {
+		if !takes(slug) {
+			continue
+		}
+		image := c.Cell.Image.Name
+		if all[image] == nil {
+			all[image] = map[string]bool{}
+		}
+		if base := c.Cell.ResolvedBase().Path; base != "" {
+			all[image][base] = true
+		}
+		once.Has(c, func(a *bundle.Asset) bool {
+			if a.Config == nil {
+				all[image][s.fromRoot(a.Path)] = true
+			}
+			return false
+		})
+	}
+	return all
 }
 
 // inputs returns the targets of all files that configs name.
@@ -112,14 +140,14 @@ func (s *snapshot) loaded() map[string]bool {
 	all := map[string]bool{}
 	files, _, _ := s.w.Inputs()
 	for _, name := range files {
-		all[view.WithoutLinks(s.w.View(), filepath.Join(s.w.Dir(), name))] = true
+		all[s.resolved(name)] = true
 	}
 	return all
 }
 
 // fromRoot turns a path of the bundle into one of the workspace.
 func (s *snapshot) fromRoot(name string) string {
-	name, _ = filepath.Rel(render.WithoutLinks(s.w.Dir()), filepath.Join(s.Dir, name)) // both are absolute
+	name, _ = filepath.Rel(s.resolved("."), filepath.Join(s.Dir, name)) // both are absolute
 	return name
 }
 

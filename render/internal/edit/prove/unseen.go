@@ -88,3 +88,28 @@ func (p *proof) isShared(c changeset.Change) bool {
 	}
 	return c.Before != nil && !p.before.defines[c.Path]
 }
+
+// hides reports whether the sparse checkout hides a file, or one in a directory.
+func (p *proof) hides(name string) bool {
+	_, isFile := slices.BinarySearch(p.hidden, name)
+	i, _ := slices.BinarySearch(p.hidden, name+"/")
+	return isFile || i < len(p.hidden) && strings.HasPrefix(p.hidden[i], name+"/")
+}
+
+// isNamedInSources reports whether a text in the sources is the path of a file. No cell need have that text: it may
+// stand in a feature that is off.
+func (s *snapshot) isNamedInSources(name string) (found bool) {
+	for _, img := range s.w.Images {
+		for _, doc := range img.Documents() {
+			doc.Walk(func(n *yamltree.Node) { found = found || path.Join(img.Dir, n.Value) == name })
+		}
+	}
+	return found
+}
+
+// isBesideExcluded reports whether a file belongs to no image, in a workspace that excludes some.
+func (p *proof) isBesideExcluded(name string) bool {
+	doc, err := p.set.Document(p.set.Place().Marker)
+	return err == nil && len(doc.Root.Get("images").Get("exclude").List()) > 0 &&
+		!slices.ContainsFunc(p.before.w.Images, func(img *render.Image) bool { return strings.HasPrefix(name, img.Dir+"/") })
+}
