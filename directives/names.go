@@ -129,7 +129,7 @@ func (f *filling) text(n *yamltree.Node) (string, bool) {
 // unfilled stands for the `${` of a name that is not filled in yet. No text has this byte, because it is not UTF-8.
 const unfilled = "\xff"
 
-// template turns a text back into a template that has the names which are not filled in.
+// pattern turns a text back into a template that has the names which are not filled in.
 func (f *filling) pattern(n *yamltree.Node, text string) string {
 	if strings.Contains(text, "$"+unfilled) {
 		f.fail(faultAt(CodeParamShape, n, "a param that ends with `$` cannot be right before another name",

@@ -25,9 +25,9 @@ func replaceFile(name string, content []byte, withheld fs.FileMode) error {
 		if dir, err = os.Open(filepath.Dir(name)); err == nil {
 			defer dir.Close()
 			old, _ := os.Lstat(name)
-			err = replace(dir, filepath.Base(name), false, func(temp string) error {
-				return createLike(dir, temp, old, withheld, false, content)
-			})
+			perm, fill := textLike(content, old, withheld)
+			err = replace(dir, filepath.Base(name), false,
+				func(temp string) error { return createFile(dir, temp, perm, false, fill) })
 		}
 	}
 	if err != nil {

@@ -207,7 +207,7 @@ func (c *Changes) writeManifest(ctx context.Context, pending bool) error {
 	dir, err := c.root.Open(".")
 	if err == nil {
 		defer dir.Close()
-		err = writeFile(dir, bundle.ManifestName, c.want.Sync, func(file *os.File) error {
+		err = writeFile(dir, bundle.ManifestName, c.want.Sync, func(file *newFile) error {
 			return cmp.Or(bundle.StreamManifest(file, c.want.Command, lines(ctx, files, pending), created), ctx.Err())
 		})
 	}

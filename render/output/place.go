@@ -82,12 +82,13 @@ func (c *Changes) createConfig(dir *directory, name string, ch *Change) error {
 	if ch.info != nil && c.want.Command == "export" {
 		withheld = 0
 	}
-	return createLike(dir.File, name, ch.info, withheld, c.want.Sync, content)
+	perm, fill := textLike(content, ch.info, withheld)
+	return createFile(dir.File, name, perm, c.want.Sync, fill)
 }
 
 // createCopy creates the copy of a file. It is private until it is whole.
 func (c *Changes) createCopy(dir *os.File, name string, from fs.FS, a *bundle.Asset) error {
-	return createFile(dir, name, 0o600, c.want.Sync, func(to *os.File) error { return copyAsset(to, from, a) })
+	return createFile(dir, name, 0o600, c.want.Sync, func(to *newFile) error { return copyAsset(to, from, a) })
 }
 
 const setID = fs.ModeSetuid | fs.ModeSetgid
@@ -108,7 +109,7 @@ var (
 	errOwner  = errors.New("it has set-id bits, and the copy cannot have its owner and group")
 )
 
-func copyAsset(to *os.File, assets fs.FS, a *bundle.Asset) error {
+func copyAsset(to *newFile, assets fs.FS, a *bundle.Asset) error {
 	from, err := assets.Open(a.Path)
 	if err != nil {
 		return err
@@ -127,16 +128,16 @@ func copyAsset(to *os.File, assets fs.FS, a *bundle.Asset) error {
 	case a.Mode&setID != 0 && !takeOwner(to, info):
 		return errOwner
 	}
-	return to.Chmod(a.Mode)
+	return to.os().Chmod(a.Mode)
 }
 
 // takeOwner gives a copy the group of its source, and reports whether it has both its owner and its group then.
-func takeOwner(to *os.File, source fs.FileInfo) bool {
+func takeOwner(to *newFile, source fs.FileInfo) bool {
 	want, ok := source.Sys().(*syscall.Stat_t)
 	if !ok {
 		return false
 	}
-	_ = to.Chown(-1, int(want.Gid)) // the result counts
+	_ = to.os().Chown(-1, int(want.Gid)) // the result counts
 	var got unix.Stat_t
-	return unix.Fstat(int(to.Fd()), &got) == nil && got.Uid == want.Uid && got.Gid == want.Gid
+	return unix.Fstat(to.fd, &got) == nil && got.Uid == want.Uid && got.Gid == want.Gid
 }

@@ -20,7 +20,7 @@ const tempPrefix = bundle.Reserved + "tmp-"
 var errMeanwhile = errors.New("another process changed it meanwhile")
 
 // writeFile fills a temporary file and renames it. sync flushes the file to the disk before that.
-func writeFile(dir *os.File, name string, sync bool, fill func(*os.File) error) error {
+func writeFile(dir *os.File, name string, sync bool, fill func(*newFile) error) error {
 	return replace(dir, name, false, func(temp string) error { return createFile(dir, temp, 0o666, sync, fill) })
 }
 
@@ -44,8 +44,7 @@ func replace(dir *os.File, name string, isNew bool, create func(temp string) err
 }
 
 // createFile creates and fills a file. After a failure nothing is left.
-func createFile(dir *os.File, name string, perm fs.FileMode, sync bool, fill func(*os.File) error) error {
-	// Package os would make six more system calls for each file.
+func createFile(dir *os.File, name string, perm fs.FileMode, sync bool, fill func(*newFile) error) error {
 	fd, err := -1, error(unix.EINTR)
 	for errors.Is(err, unix.EINTR) { // as network file systems may answer
 		fd, err = unix.Openat(int(dir.Fd()), name, unix.O_WRONLY|unix.O_CREAT|unix.O_EXCL|unix.O_CLOEXEC, uint32(perm))
@@ -53,12 +52,12 @@ func createFile(dir *os.File, name string, perm fs.FileMode, sync bool, fill fun
 	if err != nil {
 		return err
 	}
-	file := os.NewFile(uintptr(fd), name)
+	file := &newFile{fd: fd}
 	err = fill(file)
 	if err == nil && sync {
-		err = file.Sync()
+		err = file.os().Sync()
 	}
-	if err = errors.Join(err, file.Close()); err != nil {
+	if err = errors.Join(err, file.close()); err != nil {
 		_ = unix.Unlinkat(int(dir.Fd()), name, 0)
 	}
 	return err
@@ -78,8 +77,8 @@ func renameNew(dir int, from, to string) error {
 	return err
 }
 
-func text(text []byte) func(*os.File) error {
-	return func(file *os.File) error {
+func text(text []byte) func(*newFile) error {
+	return func(file *newFile) error {
 		_, err := file.Write(text)
 		return err
 	}
@@ -117,22 +116,22 @@ func namesIn(root *os.Root, dir string) []string {
 	return names
 }
 
-// createLike creates a file with the group and the permissions of another one, less some. Without one, the umask
-// decides.
-func createLike(dir *os.File, name string, old fs.FileInfo, withheld fs.FileMode, sync bool, content []byte) error {
+// textLike returns how to create a file with the group and the permissions of another one, less some. Without one, the
+// umask decides.
+func textLike(content []byte, old fs.FileInfo, withheld fs.FileMode) (perm fs.FileMode, fill func(*newFile) error) {
 	if old == nil || !old.Mode().IsRegular() {
-		return createFile(dir, name, 0o666&^withheld, sync, text(content))
+		return 0o666 &^ withheld, text(content)
 	}
-	return createFile(dir, name, 0o600, sync, func(to *os.File) error {
+	return 0o600, func(to *newFile) error {
 		takeOwner(to, old)
 		return textWithMode(content, old.Mode().Perm()&^withheld)(to)
-	})
+	}
 }
 
 // textWithMode fills a file, and gives it exactly some permissions.
-func textWithMode(content []byte, mode fs.FileMode) func(*os.File) error {
-	return func(file *os.File) error {
-		_ = file.Chmod(mode) // not every file system has them
+func textWithMode(content []byte, mode fs.FileMode) func(*newFile) error {
+	return func(file *newFile) error {
+		_ = file.os().Chmod(mode) // not every file system has them
 		return text(content)(file)
 	}
 }
