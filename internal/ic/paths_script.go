@@ -23,6 +23,8 @@ type ScriptPath struct {
 	FileOnly bool
 	// Computed is true if the script computes the rest of the path. Path is then its start, and may be empty.
 	Computed bool
+	// Guessed is true for such a start that may well be something else, such as a part of a URL.
+	Guessed bool
 }
 
 // The words with which a script finds its own directory, and those after which a path in it has nothing before it.
@@ -57,7 +59,6 @@ func ScriptPaths(script string) []ScriptPath {
 		s.word(word)
 	}
 	s.fromEntered(lines, words)
-	s.fromJoined(code)
 	if s.located || has(ConfigMount+"/*") || has(ConfigMount+"/.") {
 		s.wholeDirectories(code)
 	}
@@ -138,14 +139,25 @@ func afterVariable(word string) (rest string, ok bool) {
 }
 
 func (s *scriptScan) add(p ScriptPath) {
-	if at := strings.IndexAny(p.Path, "${%"); at >= 0 && (!p.FileOnly || strings.Contains(p.Path[:at], "/")) {
-		s.addComputed(p.Path[:strings.IndexAny(p.Path, "${%*?[")], p.Mounted)
+	if start, ok := p.start(); ok && !s.seen[start] {
+		s.seen[start], s.paths = true, append(s.paths, start)
 	}
 	isNamed := strings.ContainsFunc(p.Path, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) })
 	isLiteral := p.Mounted || !strings.Contains(p.Path, "$") // a name may have a `$`
 	if p.Path = path.Join(".", p.Path); isNamed && isLiteral && !s.seen[p] {
 		s.seen[p], s.paths = true, append(s.paths, p)
 	}
+}
+
+// start returns the part of a path before what the script computes, if it does.
+func (p ScriptPath) start() (ScriptPath, bool) {
+	start := ScriptPath{Mounted: p.Mounted, Computed: true, Guessed: true}
+	computed, open := strings.IndexAny(p.Path, "${%"), strings.IndexAny(p.Path, "${%*?[")
+	if computed < 0 {
+		return start, p.Mounted && p.Path == "" // as in `"/_imageconfigs/" + name`
+	}
+	start.Path, start.Guessed = p.Path[:open], p.FileOnly || open < computed
+	return start, !p.FileOnly || strings.Contains(start.Path, "/")
 }
 
 // fromEntered adds the words that lead out of a directory below [ConfigMount] which the script changes into.

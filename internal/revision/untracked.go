@@ -10,7 +10,7 @@ import (
 // IgnoredBelow returns the files and the topmost directories below a directory that git ignores, by their paths from
 // it. There are none without git, outside of a repository, and in a directory that is ignored as a whole.
 func IgnoredBelow(ctx context.Context, dir string) (map[string]bool, error) {
-	g := git{dir: dir, env: []string{"GIT_LITERAL_PATHSPECS=0"}} // check-ignore refuses them
+	g := forCheckIgnore(dir)
 	if prefix, _ := g.run(ctx, "rev-parse", "--show-prefix"); strings.TrimSpace(prefix) != "" {
 		if _, err := g.run(ctx, "check-ignore", "--quiet", "."); err == nil {
 			return map[string]bool{}, nil
@@ -27,3 +27,19 @@ func IgnoredBelow(ctx context.Context, dir string) (map[string]bool, error) {
 	delete(ignored, ".")
 	return ignored, nil
 }
+
+// IgnoredAmong returns those of some paths from a directory that git ignores. The files need not exist. Where git does
+// not answer, it ignores none.
+func IgnoredAmong(ctx context.Context, dir string, names []string) map[string]bool {
+	cmd := forCheckIgnore(dir).command(ctx, "check-ignore", "--stdin", "-z")
+	cmd.Stdin = strings.NewReader("./" + strings.Join(names, "\x00./")) // a leading colon would be magic
+	out, _ := cmd.Output()
+	ignored := map[string]bool{}
+	for name := range strings.FieldsFuncSeq(string(out), func(r rune) bool { return r == 0 }) {
+		ignored[path.Clean(name)] = true
+	}
+	return ignored
+}
+
+// forCheckIgnore returns a git without literal pathspecs, which that command refuses.
+func forCheckIgnore(dir string) git { return git{dir: dir, env: []string{"GIT_LITERAL_PATHSPECS=0"}} }

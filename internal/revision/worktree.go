@@ -124,14 +124,13 @@ func (t *WorkTree) Ignores(name string) bool {
 func (t *WorkTree) Keeps(name string, mode fs.FileMode) (fs.FileMode, bool) {
 	if mode&fs.ModeSymlink != 0 {
 		dir, _ := filepath.EvalSymlinks(filepath.Dir(name)) // it has the link
-		return mode, !t.Ignores(name) && !t.Ignores(filepath.Join(dir, filepath.Base(name)))
+		return mode, !t.meetsIgnored(filepath.Join(dir, filepath.Base(name)))
 	}
 	target, err := filepath.EvalSymlinks(name)
 	if err != nil || t.top() == nil {
 		return mode, true
 	}
-	if t.Ignores(target) {
-		t.Ignored = append(t.Ignored, target)
+	if t.meetsIgnored(target) {
 		return mode, false
 	}
 	c := t.checkoutOf(filepath.Dir(target))
@@ -142,6 +141,14 @@ func (t *WorkTree) Keeps(name string, mode fs.FileMode) (fs.FileMode, bool) {
 		return 0o755, true
 	}
 	return 0o644, true
+}
+
+func (t *WorkTree) meetsIgnored(name string) bool {
+	is := t.Ignores(name)
+	if is {
+		t.Ignored = append(t.Ignored, name)
+	}
+	return is
 }
 
 // Hides reports whether a file is missing because a sparse checkout leaves it out. name is absolute, without links.

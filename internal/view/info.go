@@ -76,3 +76,13 @@ func Withheld(mode fs.FileMode) (bits fs.FileMode) {
 	}
 	return bits
 }
+
+// OwnLike gives a file the owner and the group of another one, as far as chown may. like may be nil.
+func OwnLike(like fs.FileInfo, chown func(uid, gid int) error) {
+	if like == nil {
+		return
+	}
+	if of, ok := like.Sys().(*syscall.Stat_t); ok && chown(int(of.Uid), int(of.Gid)) != nil {
+		_ = chown(-1, int(of.Gid))
+	}
+}

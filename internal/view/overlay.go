@@ -88,7 +88,9 @@ func (o *overlay) info(name string, file *File) Info {
 }
 
 func (o *overlay) ReadLink(name string) (string, error) {
-	if _, changed := o.files[name]; changed || o.dirs[name] != nil {
+	if file, changed := o.files[name]; file != nil && file.From != nil {
+		return file.From.ReadLink(name)
+	} else if changed || o.dirs[name] != nil {
 		_, err := o.Lstat(name)
 		return "", cmp.Or[error](err, syscall.EINVAL)
 	}

@@ -98,21 +98,3 @@ func (s *search) link(name, shown string) {
 		}
 	}
 }
-
-// countLinks lets the links on a path count for a comparison with a revision, if nothing counts that it leads to: git
-// keeps a link to an ignored file. before is the number of files that counted before the path was visited.
-func (s *search) countLinks(name string, before int) {
-	if s.o.Git == nil || len(s.counted) > before || !s.kind.isDeclared() {
-		return
-	}
-	for ; name != "."; name = path.Dir(name) {
-		if target, err := s.b.root.ReadLink(name); err == nil {
-			if _, ok := s.o.Git.Keeps(filepath.Join(s.b.Dir, name), fs.ModeSymlink); ok {
-				s.counted = append(s.counted, &Asset{Path: name, Mode: fs.ModeSymlink, Sum: Sum([]byte(target)), by: s.by})
-			}
-		}
-		if len(s.parents) > 0 { // the named directory has the rest of the path
-			return
-		}
-	}
-}

@@ -88,6 +88,8 @@ type Bundle struct {
 	// Unlisted are the starts of paths that images may read and that are not among Files: a script computes the rest, or
 	// they are absolute, or hold the image itself. They start at Dir.
 	Unlisted []string
+	// Guessed are more such starts, of which most are mere words of a script. Only a bundle with ByStamp has them.
+	Guessed []string
 	// Sources are the files that the bundle is made from. They must not be overwritten or removed.
 	Sources FileSet
 	// Overlaps is true when the output directory has sources in it.

@@ -60,6 +60,7 @@ type image struct {
 	listed     found             // the files in `assets:`
 	rests      map[string]*found // see unnamed
 	found      map[request]*found
+	links      map[string][]*Asset // see linksTo
 
 	mu     sync.Mutex
 	traces map[mention]*trace
@@ -114,7 +115,7 @@ func (f *finder) image(img *render.Image) *image {
 	out := &image{
 		scope: f.scope(path.Join(f.prefix, img.Dir)), included: f.fileSet(documents), required: img.Files,
 		rests: map[string]*found{}, found: map[request]*found{}, traces: map[mention]*trace{},
-		seed: maphash.MakeSeed(), inputs: map[uint64][]*inputs{},
+		seed: maphash.MakeSeed(), inputs: map[uint64][]*inputs{}, links: map[string][]*Asset{},
 	}
 	sources := slices.Concat(documents, texts, []string{img.Path})
 	for _, fragment := range img.Fragments {

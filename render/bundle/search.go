@@ -79,7 +79,7 @@ func (s *search) visit(name, shown string) {
 	if s.skips(name) {
 		return
 	}
-	defer s.countLinks(name, len(s.counted))
+	defer s.countLinks(name, len(s.assets))
 	info, err := searchedFS{s.finder}.Stat(name)
 	s.missing = isMissing(err)
 	switch {

@@ -145,8 +145,8 @@ func (t tracer) scriptPaths(m mention, own string, paths []ic.ScriptPath) {
 		if m.kind = nearScript; p.Mounted {
 			dir, m.kind = t.dir, inScript
 		}
+		t.noteStart(dir, p)
 		if p.Computed {
-			t.b.Unlisted = append(t.b.Unlisted, dir+"/"+p.Path, t.dir+"/"+p.Path)
 			continue
 		}
 		// A sourced script uses the variables of its caller, which is often further up.
@@ -154,6 +154,20 @@ func (t tracer) scriptPaths(m mention, own string, paths []ic.ScriptPath) {
 			dir = path.Dir(dir)
 		}
 	}
+}
+
+// noteStart notes the paths that a script may go on to compute from a word. dir is where that starts.
+func (t tracer) noteStart(dir string, p ic.ScriptPath) {
+	starts := &t.b.Guessed
+	switch {
+	case p.Computed && !p.Guessed:
+		starts = &t.b.Unlisted
+	case !t.o.ByStamp:
+		return
+	case !p.Computed && !p.Mounted: // as in `join(dir, "files", name)`
+		p.Path += "/"
+	}
+	*starts = append(*starts, dir+"/"+p.Path, t.dir+"/"+p.Path)
 }
 
 // scriptPath adds what a path or pattern of a script names, and reports whether there is anything.

@@ -5,8 +5,10 @@ import (
 	"context"
 	"io/fs"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"runtime"
+	"slices"
 
 	"tailor/internal/command"
 	"tailor/internal/view"
@@ -34,12 +36,12 @@ func Report(ctx context.Context, o Options, r ReportOptions) ([]byte, Diagnostic
 		if r.From.Value != "" {
 			return s.reportChanges(ctx, r)
 		}
-		return withPlan(ctx, s, func(w *render.Workspace, plan *render.Plan) ([]byte, error) {
+		return withPlan(ctx, s, func(_ *render.Workspace, plan *render.Plan) ([]byte, error) {
 			renderings := plan.Render()
 			if !s.OK() {
 				return nil, nil
 			}
-			return s.page(ctx, r, w, func() (*report.Data, error) {
+			return s.page(ctx, r, plan, func() (*report.Data, error) {
 				return report.Gather(plan, renderings, nil, s.Printer.Path), nil
 			})
 		})
@@ -52,7 +54,7 @@ func (s *run) reportChanges(ctx context.Context, r ReportOptions) ([]byte, error
 	if err != nil || !s.OK() {
 		return nil, err
 	}
-	return s.page(ctx, r, to.Plan.Workspace(), func() (*report.Data, error) {
+	return s.page(ctx, r, to.Plan, func() (*report.Data, error) {
 		renderings := renderingsOf(to.Cells)
 		data := report.Gather(to.Plan, renderings, renderingsOf(from.Cells), to.Path)
 		err := data.Compare(diff.Compare(from.Side, to.Side), renderings)
@@ -60,15 +62,15 @@ func (s *run) reportChanges(ctx context.Context, r ReportOptions) ([]byte, error
 	})
 }
 
-// page makes the page about a workspace, and writes it where the options say.
+// page makes the page about a plan, and writes it where the options say.
 func (s *run) page(
-	ctx context.Context, r ReportOptions, w *render.Workspace, gather func() (*report.Data, error),
+	ctx context.Context, r ReportOptions, plan *render.Plan, gather func() (*report.Data, error),
 ) ([]byte, error) {
 	var content []byte
 	failure, err := work.Await(ctx, "making the page", func() error {
 		data, err := gather()
 		if err == nil && len(data.Images) > 0 {
-			data.Title = filepath.Base(w.Dir())
+			data.Title = filepath.Base(plan.Workspace().Dir())
 			content, err = data.Page()
 		}
 		return err
@@ -79,7 +81,7 @@ func (s *run) page(
 	case content == nil:
 		s.Misuse(s.Origin, "no selected cell has a config to report on", "select an image without `operation: convert`")
 	case r.Output != "":
-		if err := output.PrivatePage(r.Output, content, withheld(w)); err != nil {
+		if err := output.PrivatePage(r.Output, content, withheld(plan)); err != nil {
 			return nil, err
 		}
 		s.Notify("wrote " + shownPath(r.Output))
@@ -91,10 +93,16 @@ func (s *run) page(
 }
 
 // withheld returns the permissions that a page lacks because a source that it may quote is private.
-func withheld(w *render.Workspace) (bits fs.FileMode) {
-	files, _, _ := w.Inputs()
+func withheld(plan *render.Plan) (bits fs.FileMode) {
+	files := []string{plan.Workspace().Marker()}
+	for _, img := range plan.Images() {
+		files = append(append(files, img.Path), slices.Concat(img.Included())...)
+		for _, f := range img.Fragments {
+			files = append(files, path.Join(img.Dir, f.Path))
+		}
+	}
 	for _, name := range files {
-		if info := w.Info(name); info != nil {
+		if info := plan.Workspace().Info(name); info != nil {
 			bits |= view.Withheld(info.Mode())
 		}
 	}

@@ -15,7 +15,6 @@ import (
 	"syscall"
 
 	"tailor/internal/layout"
-	"tailor/internal/view"
 	"tailor/internal/work"
 	"tailor/render/bundle"
 )
@@ -57,7 +56,7 @@ func (c *Changes) Apply(ctx context.Context, progress func(done, total int)) err
 			return err
 		}
 	}
-	c.progress = progress
+	c.progress, c.predecessors = progress, c.findPredecessors()
 	c.remove(ctx, needed)
 	c.write(ctx)
 	if c.err != nil {
@@ -114,12 +113,8 @@ func (c *Changes) remove(ctx context.Context, needed map[string]bool) {
 	for _, name := range c.alreadyGone {
 		removeDirs(c.root, name, needed)
 	}
-	c.inherited = map[string]fs.FileMode{}
 	for _, ch := range c.Files {
 		if ch.Status == Stale {
-			if c.want.Command == "export" {
-				c.inherited[ch.Image] |= view.Withheld(ch.info.Mode())
-			}
 			c.change(ctx, ch, func() error {
 				err := c.isAsSeen(ch)
 				if err == nil {

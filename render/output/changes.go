@@ -21,13 +21,13 @@ type Changes struct {
 	upToDate   bool // no file and no manifest is to be written
 	leftovers  bool // there are temporary files or a lock, of a killed run or of one at work
 
-	past        *bundle.Manifest       // the manifest that was found, without the wanted files
-	pastSum     string                 // hash of its text, or ""
-	next        []*Change              // the files of the next manifest, sorted by path
-	alreadyGone []string               // stale files that do not exist any more
-	root        *os.Root               // nil when the directory does not exist
-	unnamed     map[string]string      // the temporary names of directories that Apply makes, by name; "" if one exists
-	inherited   map[string]fs.FileMode // by image, what removed configs withheld: a new one may be one of them, renamed
+	past         *bundle.Manifest  // the manifest that was found, without the wanted files
+	pastSum      string            // hash of its text, or ""
+	next         []*Change         // the files of the next manifest, sorted by path
+	alreadyGone  []string          // stale files that do not exist any more
+	root         *os.Root          // nil when the directory does not exist
+	unnamed      map[string]string // the temporary names of directories that Apply makes, by name; "" if one exists
+	predecessors predecessors
 
 	mu       sync.Mutex
 	done     int

@@ -10,6 +10,7 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+	"testing/fstest"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
@@ -300,6 +301,34 @@ func TestMeanwhile(t *testing.T) {
 		if err := os.RemoveAll(dir); err != nil {
 			t.Fatal(err)
 		}
+	}
+}
+
+// savingFS calls save whenever a file is opened.
+type savingFS struct {
+	fs.FS
+
+	save func()
+}
+
+func (s savingFS) Open(name string) (fs.File, error) {
+	s.save()
+	return s.FS.Open(name)
+}
+
+// TestSavedWhileWritten: a file stays if somebody saves it while its replacement is being written.
+func TestSavedWhileWritten(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	name := filepath.Join(dir, "x")
+	apply(t, full(dir, file("x", "v: 1\n")))
+	want := full(dir)
+	want.Assets = []*bundle.Asset{{Path: "x", Mode: 0o644, Sum: bundle.Sum(nil)}}
+	want.FS = savingFS{fstest.MapFS{"x": {}}, func() { put(t, name, "mine") }}
+	changes, _ := output.Compare(want)
+	err := changes.Apply(t.Context(), nil)
+	if text, _ := os.ReadFile(name); err == nil || string(text) != "mine" {
+		t.Errorf("%q, %v", text, err)
 	}
 }
 

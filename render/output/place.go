@@ -1,6 +1,7 @@
 package output
 
 import (
+	"cmp"
 	"errors"
 	"io"
 	"io/fs"
@@ -61,14 +62,19 @@ func (c *Changes) place(ch *Change, dir *directory) error {
 	if dir.path != parent { // the whole directory has a temporary name
 		return create(name)
 	}
-	isNew := ch.Status == Missing
-	if !isNew {
-		err := c.isAsSeen(ch)
-		if isNew = errors.Is(err, fs.ErrNotExist); err != nil && !isNew {
+	if ch.Status == Missing {
+		return replace(dir.File, name, true, create)
+	}
+	return replace(dir.File, name, false, func(temp string) error {
+		if err := create(temp); err != nil {
 			return err
 		}
-	}
-	return replace(dir.File, name, isNew, create)
+		if err := c.isAsSeen(ch); err != nil && !errors.Is(err, fs.ErrNotExist) { // last, because writing takes time
+			_ = unix.Unlinkat(int(dir.Fd()), temp, 0)
+			return err
+		}
+		return nil
+	})
 }
 
 // createConfig creates a config, with the mode of the file that it will replace. That of an exported config is the
@@ -78,11 +84,11 @@ func (c *Changes) createConfig(dir *directory, name string, ch *Change) error {
 	if content == nil {
 		content = dir.content(ch.config)
 	}
-	withheld := ch.config.Withheld | c.inherited[ch.Image]
+	withheld := ch.config.Withheld
 	if ch.info != nil && c.want.Command == "export" {
 		withheld = 0
 	}
-	perm, fill := textLike(content, ch.info, withheld)
+	perm, fill := textLike(content, cmp.Or(ch.info, c.predecessors.of(ch)), withheld)
 	return createFile(dir.File, name, perm, c.want.Sync, fill)
 }
 

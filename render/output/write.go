@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"tailor/internal/view"
 	"tailor/render/bundle"
 )
 
@@ -116,14 +117,14 @@ func namesIn(root *os.Root, dir string) []string {
 	return names
 }
 
-// textLike returns how to create a file with the group and the permissions of another one, less some. Without one, the
+// textLike returns how to create a file with the owner and the permissions of another one, less some. Without one, the
 // umask decides.
 func textLike(content []byte, old fs.FileInfo, withheld fs.FileMode) (perm fs.FileMode, fill func(*newFile) error) {
 	if old == nil || !old.Mode().IsRegular() {
 		return 0o666 &^ withheld, text(content)
 	}
 	return 0o600, func(to *newFile) error {
-		takeOwner(to, old)
+		view.OwnLike(old, to.os().Chown)
 		return textWithMode(content, old.Mode().Perm()&^withheld)(to)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"io/fs"
+	"path/filepath"
 	"slices"
 
 	"tailor/internal/diag"
@@ -64,9 +65,16 @@ func inPlaceOf(now *checkout, tree *revision.Tree) checkedOut {
 
 // Keeps implements [bundle.Git].
 func (c checkedOut) Keeps(name string, mode fs.FileMode) (fs.FileMode, bool) {
-	if mode&fs.ModeSymlink == 0 {
-		name = view.WithoutLinks(c, name)
+	if mode&fs.ModeSymlink != 0 {
+		name = filepath.Join(view.WithoutLinks(c, filepath.Dir(name)), filepath.Base(name))
+		return mode, c.ignored[name] == nil
 	}
+	for dir := name; len(c.ignored) > 0 && dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+		if c.ignored[dir] != nil { // or a link on the way to it
+			return mode, false
+		}
+	}
+	name = view.WithoutLinks(c, name)
 	return mode, c.tree.Covers(name) && c.ignored[name] == nil
 }
 

@@ -80,7 +80,7 @@ func (im *Import) Plan(ctx context.Context) error {
 		w.LoadAll()
 		im.before = w
 	} else {
-		im.neighbors = neighbors(im.Place.Dir)
+		im.neighbors = imagesAt(im.Place.Dir, 1)
 	}
 	if err := im.read(ctx); err != nil || im.Report.HasErrors() || im.Images == nil {
 		return err

@@ -109,11 +109,25 @@ func (im *Import) members(old *yamltree.Node) *yamltree.Node {
 	return yamledit.WithItems(old, len(old.Items), added...)
 }
 
-// neighbors returns the directories with an image.yaml that a new tailor.yaml finds by default.
-func neighbors(root string) []string {
-	found, _ := doublestar.Glob(os.DirFS(root), "[^.]*/"+layout.Image) // the pattern is valid
+// imagesAt returns the directories with an image.yaml that are some levels below a root.
+func imagesAt(root string, depth int) []string {
+	found, _ := doublestar.Glob(os.DirFS(root), strings.Repeat("[^.]*/", depth)+layout.Image) // the pattern is valid
 	for i, name := range found {
 		found[i] = path.Dir(name)
 	}
 	return found
+}
+
+// covered returns the directories of lone images that a new tailor.yaml above them does not list. It looks only a few
+// levels down, because the root may be a home directory.
+func (im *Import) covered() (dirs []string) {
+	for depth := 2; depth <= 4 && im.before == nil; depth++ {
+		for _, dir := range imagesAt(im.Place.Dir, depth) {
+			place, _ := render.Find(im.onDisk(dir))
+			if place.Standalone && isImage(im.onDisk(dir+"/"+layout.Image)) && !slices.Contains(im.lone, dir) {
+				dirs = append(dirs, im.Set.Shown(dir))
+			}
+		}
+	}
+	return dirs
 }

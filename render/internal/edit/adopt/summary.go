@@ -151,6 +151,13 @@ func (im *Import) remarks(dryRun bool) []string {
 		out = append(out, "these files are not there, so `generated:` lists them: "+diag.First(3, generated),
 			"keep only those in `generated:` that your build makes: they do not count for the digest")
 	}
+	if dirs := im.covered(); dirs != nil {
+		out = append(out, "the new tailor.yaml hides the image in "+diag.First(3, dirs)+": add that to `images.members`")
+	}
+	if im.before != nil && im.before.Settings.BundleRoot != im.Settings.BundleRoot {
+		out = append(out, "`render.bundleRoot` becomes `"+im.Settings.BundleRoot+
+			"`, so `tailor render` writes the configs of all images to other paths")
+	}
 	out = append(out, "`tailor commands` needs a base in each image.yaml, such as `base: { path: ../base.vhdx }`")
 	slices.Sort(flags)
 	if dryRun {

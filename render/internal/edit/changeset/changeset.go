@@ -39,8 +39,12 @@ type Change struct {
 	Mode fs.FileMode `json:"mode"`
 
 	withheld fs.FileMode // see [Set.MadeFrom]
-	original string      // the path of the file that it is a copy of, or ""
+	private  fs.FileInfo // of a file that has caused withheld
+	original string
 }
+
+// Original returns the path of the file that this one is a copy of, or "".
+func (c Change) Original() string { return c.original }
 
 // Set is a set of changes that are not written yet.
 type Set struct {
@@ -155,8 +159,9 @@ func (s *Set) Copy(from, to string) error {
 // MadeFrom says that a file of the set has values from the one at a path of the operating system. If it is new, only
 // those may read it who may read that one. If it exists, it keeps its mode, and [Set.Exposed] names it.
 func (s *Set) MadeFrom(name, origin string) {
-	if info, err := os.Stat(origin); err == nil && s.files[name] != nil {
+	if info, err := os.Stat(origin); err == nil && s.files[name] != nil && view.Withheld(info.Mode()) != 0 {
 		s.files[name].withheld |= view.Withheld(info.Mode())
+		s.files[name].private = info
 	}
 }
 
@@ -173,7 +178,7 @@ func (s *Set) Exposed() (names []string) {
 // Reset takes all changes out of the set.
 func (s *Set) Reset() {
 	for _, c := range s.files {
-		if c.After, c.withheld, c.original = c.Before, 0, ""; c.Before == nil {
+		if c.After, c.withheld, c.private, c.original = c.Before, 0, nil, ""; c.Before == nil {
 			c.Mode = 0
 		}
 	}

@@ -12,7 +12,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"syscall"
 	"testing/fstest"
 
 	otiai "github.com/otiai10/copy"
@@ -151,7 +150,8 @@ func (c Change) finish(root *os.Root, staged string) error {
 		}
 	}
 	like := cmp.Or(c.original, c.Path)
-	ownLike(root, staged, like)
+	old, _ := root.Stat(like) // nil for a new file
+	ownLike(root, staged, cmp.Or(old, c.private))
 	if err := mkdirLike(root, path.Dir(c.Path), path.Dir(like)); err != nil {
 		return err
 	}
@@ -159,29 +159,23 @@ func (c Change) finish(root *os.Root, staged string) error {
 }
 
 // ownLike gives a file the owner and the group of another one, as far as this user may.
-func ownLike(root *os.Root, name, like string) {
-	if info, err := root.Stat(like); err == nil {
-		if of, ok := info.Sys().(*syscall.Stat_t); ok && root.Lchown(name, int(of.Uid), int(of.Gid)) != nil {
-			_ = root.Lchown(name, -1, int(of.Gid))
-		}
-	}
+func ownLike(root *os.Root, name string, like fs.FileInfo) {
+	view.OwnLike(like, func(uid, gid int) error { return root.Lchown(name, uid, gid) })
 }
 
-// mkdirLike makes a directory and those above it. Each is as private as its counterpart in another path.
+// mkdirLike makes a directory and those above it, each with the mode and the owner of its counterpart in another path.
 func mkdirLike(root *os.Root, dir, like string) error {
 	if _, err := root.Stat(dir); !errors.Is(err, fs.ErrNotExist) || dir == "." {
 		return err
 	}
-	mode := fs.ModePerm
-	if info, err := root.Stat(like); err == nil {
-		mode &^= view.Withheld(info.Mode())
-	}
+	old, _ := root.Stat(like) // nil if it is new too
 	err := mkdirLike(root, path.Dir(dir), path.Dir(like))
 	if err == nil {
-		err = root.Mkdir(dir, mode)
+		err = root.Mkdir(dir, fs.ModePerm)
 	}
-	if err == nil {
-		ownLike(root, dir, like)
+	if err == nil && old != nil {
+		ownLike(root, dir, old)
+		_ = root.Chmod(dir, old.Mode()|0o700) // not every file system has modes
 	}
 	return err
 }

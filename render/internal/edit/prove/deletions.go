@@ -51,7 +51,7 @@ func (p *proof) reasonToKeep(name string, readers, kept map[string]bool) string 
 		return ", because a cell with errors may read it"
 	case len(p.hidden) > 0:
 		return ", because what the sparse checkout hides may read it"
-	case p.startsWith(name, p.after.Unlisted...):
+	case p.startsWith(name, p.after.Unlisted...) || p.startsWith(name, p.after.Guessed...):
 		return ", because an image may read it " + unlisted
 	case p.after.isNamedInSources(name):
 		return ", because a source still names it"

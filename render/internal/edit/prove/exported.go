@@ -6,8 +6,10 @@ import (
 	"path/filepath"
 	"slices"
 
+	"tailor/internal/diag"
 	"tailor/internal/ic"
 	"tailor/internal/relpath"
+	"tailor/internal/source"
 	"tailor/internal/yamltree"
 	"tailor/render"
 	"tailor/render/bundle"
@@ -16,7 +18,15 @@ import (
 // checkExportDir looks at the configs as they lie side by side in `export.outputDir`. Image Customizer finds base
 // configs there that no bundle has, because a bundle follows paths from the directory of the image.
 func (p *proof) checkExportDir() {
-	before, after := p.before.exported(), p.after.exported()
+	before, oldClash := p.before.exported()
+	after, clash := p.after.exported()
+	switch {
+	case clash == nil || oldClash != nil:
+	case p.Adds && p.Verify == nil:
+		p.note("left to fix: %s", brief(*clash))
+	default:
+		p.refuse(*clash)
+	}
 	for _, name := range slices.Sorted(maps.Keys(after)) {
 		c := after[name]
 		ic.Chain(name, func(base string) *yamltree.Node {
@@ -36,19 +46,26 @@ func (p *proof) checkExportDir() {
 	}
 }
 
-// exported returns the configs in `export.outputDir` by their absolute paths, or none without that setting.
-func (s *snapshot) exported() map[string]*bundle.Config {
+// exported returns the configs in `export.outputDir` by their absolute paths, or none without that setting. clash is
+// the error about two images with one path there, or nil.
+func (s *snapshot) exported() (_ map[string]*bundle.Config, clash *diag.Diagnostic) {
 	if s.w.Settings.ExportDir == "" {
-		return nil
+		return nil, nil
 	}
 	all, dir := map[string]*bundle.Config{}, relpath.Resolve(s.w.Dir(), s.w.Settings.ExportDir)
 	images := s.w.Settings.ExportImages
 	for i, c := range s.Configs {
 		if images == nil || slices.ContainsFunc(images, func(a render.Arg) bool { return a.Value == c.Cell.Image.Name }) {
-			all[path.Join(dir, c.Output.File)] = &s.Configs[i]
+			name := path.Join(dir, c.Output.File)
+			if other := all[name]; other != nil && other.Path != c.Path {
+				clash = new(diag.New(render.CodeSameFile, source.NewPath(s.w.Marker()).Whole(), "the configs of `"+
+					other.Output.Slug+"` and `"+c.Output.Slug+"` would both be `"+c.Output.File+"` in `export.outputDir`",
+					"give one of them another name"))
+			}
+			all[name] = &s.Configs[i]
 		}
 	}
-	return all
+	return all, clash
 }
 
 // loseConfig handles a cell that reads a config which no cell makes any more.

@@ -92,15 +92,19 @@ func (p *proof) noteBase(was string, c *bundle.Config) {
 	}
 }
 
-// noteLeftBehind mentions the files that the cells which go have read, and the new cells of their image do not. Such a
-// file often has the old name in its path.
+// noteLeftBehind mentions the files that the cells which go have read, and no cell of their image does now that it has
+// new ones. Such a file often has the old name in its path.
 func (p *proof) noteLeftBehind() {
 	fresh := p.after.filesOf(func(slug string) bool { return p.before.bySlug[cmp.Or(p.Goals[slug].Was, slug)] == nil })
+	if len(fresh) == 0 {
+		return
+	}
+	read := p.after.filesOf(func(string) bool { return true })
 	gone := p.before.filesOf(func(slug string) bool { return p.Gone[slug] && p.after.bySlug[slug] == nil })
 	for _, image := range slices.Sorted(maps.Keys(fresh)) {
 		var left []string
 		for _, name := range slices.Sorted(maps.Keys(gone[image])) {
-			if !fresh[image][name] && p.after.has(name) {
+			if !read[image][name] && p.after.has(name) {
 				left = append(left, p.set.Shown(name))
 			}
 		}

@@ -10,6 +10,7 @@
 //	paths.go     the files that a changed cell names, which must still be there
 //	exported.go  cells that read the exported config of another one
 //	unseen.go    readers that no bundle shows: sparse checkouts, and paths that scripts compute
+//	exposure.go  who can see the written files, by their modes and through git
 //	deletions.go which unused files can go, and which comments would be lost
 package prove
 
@@ -22,7 +23,6 @@ import (
 
 	"tailor/internal/diag"
 	"tailor/internal/revision"
-	"tailor/internal/shell"
 	"tailor/internal/source"
 	"tailor/internal/yamltree"
 	"tailor/render"
@@ -114,10 +114,7 @@ func Check(ctx context.Context, set *changeset.Set, in Intent) (notes string, er
 	}
 	p.noteLeftBehind()
 	p.noteLostComments()
-	for _, name := range set.Exposed() {
-		p.note("%s gets values from a private file and keeps its mode; `chmod go= %s` hides them",
-			set.Shown(name), shell.Quote(set.Shown(name)))
-	}
+	p.noteExposure(ctx)
 	return p.notes.String(), nil
 }
 

@@ -111,5 +111,7 @@ func (s *snapshot) isNamedInSources(name string) (found bool) {
 func (p *proof) isBesideExcluded(name string) bool {
 	doc, err := p.set.Document(p.set.Place().Marker)
 	return err == nil && len(doc.Root.Get("images").Get("exclude").List()) > 0 &&
-		!slices.ContainsFunc(p.before.w.Images, func(img *render.Image) bool { return strings.HasPrefix(name, img.Dir+"/") })
+		!slices.ContainsFunc(p.before.w.Images, func(img *render.Image) bool {
+			return img.Dir == "." || strings.HasPrefix(name, img.Dir+"/")
+		})
 }

@@ -1,0 +1,38 @@
+package prove
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"tailor/internal/revision"
+	"tailor/internal/shell"
+	"tailor/render/internal/edit/changeset"
+)
+
+// noteExposure mentions the files that more people get to see than their values had before, and the new ones that git
+// would keep from a clone.
+func (p *proof) noteExposure(ctx context.Context) {
+	for _, name := range p.set.Exposed() {
+		p.note("%s gets values from a private file and keeps its mode; `chmod go= %s` hides them",
+			p.set.Shown(name), shell.Quote(p.set.Shown(name)))
+	}
+	created := slices.DeleteFunc(p.set.Changes(), func(c changeset.Change) bool { return c.Before != nil })
+	if len(created) == 0 {
+		return
+	}
+	names := []string{p.set.Place().Marker}
+	for _, c := range created {
+		names = append(names, c.Path, cmp.Or(c.Original(), c.Path))
+	}
+	ignored := revision.IgnoredAmong(ctx, p.set.Place().Dir, names)
+	for _, c := range created {
+		switch name := p.set.Shown(c.Path); {
+		case ignored[names[0]] || ignored[c.Path] == ignored[c.Original()]:
+		case ignored[c.Path]:
+			p.note("git ignores %s, so a clone would lack it: run `git add -f %s`", name, shell.Quote(name))
+		default:
+			p.note("git ignores %s, but not %s: add that to .gitignore", p.set.Shown(c.Original()), name)
+		}
+	}
+}
