@@ -15,16 +15,18 @@ func Parallel(n, workers int, do func(worker, i int)) {
 	batch := 1 + n/(16*workers)
 	var end atomic.Int64 // of the last batch that was taken
 	next := func() int { return int(end.Add(int64(batch))) - batch }
-	var group sync.WaitGroup
-	for worker := range min(workers, n) {
-		group.Go(func() {
-			for from := next(); from < n; from = next() {
-				for i := from; i < min(from+batch, n); i++ {
-					do(worker, i)
-				}
+	run := func(worker int) {
+		for from := next(); from < n; from = next() {
+			for i := from; i < min(from+batch, n); i++ {
+				do(worker, i)
 			}
-		})
+		}
 	}
+	var group sync.WaitGroup
+	for worker := 1; worker < min(workers, n); worker++ {
+		group.Go(func() { run(worker) })
+	}
+	run(0)
 	group.Wait()
 }
 

@@ -91,11 +91,16 @@ func (f *finder) config(r render.Rendering, s *space) Config {
 		}
 	}
 	if !f.o.CheckOnly {
-		if s.whole = append(append(s.whole[:0], img.header...), s.text.Text(r.Config)...); f.o.Packed {
+		text := s.text.Text(r.Config)
+		if img.header != "" {
+			s.whole = append(append(s.whole[:0], img.header...), text...)
+			text = s.whole
+		}
+		if f.o.Packed {
 			s.packer.End = '\n'
-			c.packed, c.sum = s.packer.Pack(s.whole), sha256.Sum256(s.whole)
+			c.packed, c.sum = s.packer.Pack(text), sha256.Sum256(text)
 		} else {
-			c.Text = bytes.Clone(s.whole)
+			c.Text = bytes.Clone(text)
 		}
 		c.data = sha256.Sum256(s.data.Data(r.Config))
 	}
