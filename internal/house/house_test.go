@@ -87,7 +87,7 @@ var layers = []layer{
 
 	{"render/internal/task", tasks("bundle output diff importer @changeset"), "has what all commands share"},
 	{"render/internal/compare", tasks("bundle diff internal/task"), "reads the sides of a comparison"},
-	{"render/internal/exported", tasks("bundle output internal/task internal/compare"), "says who changed a config"},
+	{"render/internal/exported", tasks("bundle output internal/task"), "says who changed a config"},
 	{"render/internal/checkwith", tasks("bundle output explain internal/task"), "runs a checker"},
 	{"render/engine", tasks("..."), "calls the tasks"},
 	{

@@ -123,3 +123,8 @@ func (g git) settings(ctx context.Context) func() map[string]string {
 		return all
 	})
 }
+
+// isOff reports whether the value of a setting means false.
+func isOff(value string) bool {
+	return slices.Contains([]string{"false", "no", "off", "0"}, strings.ToLower(value))
+}

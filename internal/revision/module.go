@@ -9,6 +9,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"strconv"
 	"strings"
 )
@@ -23,6 +24,7 @@ type module struct {
 	commit string
 	// newAttributes is true if a .gitattributes differs in the working tree. Other line ends are then a real change.
 	newAttributes bool
+	noLinks       bool   // a checkout writes each link as a file that has its target
 	files         *batch // reads directories, and files as a checkout would write them
 	raw           *batch // reads links and .gitattributes, which no filter may change; most workspaces never start it
 }
@@ -50,7 +52,9 @@ func (e *entry) fileMode() fs.FileMode {
 	case modeDirectory, modeSubmodule:
 		return fs.ModeDir | 0o755
 	case modeLink:
-		return fs.ModeSymlink | 0o777
+		if !e.module.noLinks {
+			return fs.ModeSymlink | 0o777
+		}
 	case modeExecutable:
 		return 0o755
 	}
@@ -63,14 +67,19 @@ func (t *Tree) addModule(user git, settings map[string]string, commit string) (*
 	m := &module{user: user, commit: commit, git: git{work, []string{
 		user.env[0], "GIT_WORK_TREE=" + work, "GIT_INDEX_FILE=" + work + ".index", "TAILOR_WORK_TREE=" + user.dir,
 	}}}
-	var filters []string // they run in the user's working tree, which may have their programs and settings
+	m.noLinks = isOff(settings["core.symlinks"])
+	var options []string
+	if name := settings["core.attributesfile"]; name != "" && !strings.ContainsAny(name[:1], "/~%") {
+		options = append(options, "-c", "core.attributesFile="+filepath.Join(user.dir, name))
+	}
+	// Filters run in the user's working tree, which may have their programs and settings.
 	for key, command := range settings {
 		if kind := path.Ext(key); strings.HasPrefix(key, "filter.") && command != "" &&
 			(kind == ".smudge" || kind == ".process") {
-			filters = append(filters, "-c", key+`=cd "$TAILOR_WORK_TREE" 2>/dev/null; GIT_WORK_TREE=$PWD; `+command)
+			options = append(options, "-c", key+`=cd "$TAILOR_WORK_TREE" 2>/dev/null; GIT_WORK_TREE=$PWD; `+command)
 		}
 	}
-	m.files = m.git.batch(t.ctx, append(filters, "cat-file", "--batch", "--filters")...)
+	m.files = m.git.batch(t.ctx, append(options, "cat-file", "--batch", "--filters")...)
 	m.raw = m.git.batch(t.ctx, "cat-file", "--batch")
 	t.modules = append(t.modules, m)
 	return &entry{module: m, name: ".", mode: modeDirectory, object: commit + "^{tree}"}, os.Mkdir(work, 0o700)
@@ -115,8 +124,11 @@ func (m *module) copy(to io.Writer, e *entry) error {
 	if e.mode == modeLink {
 		return m.raw.copy(to, e.object)
 	}
-	return m.files.copy(to, e.object+" "+strings.ReplaceAll(e.name, "\n", "?"))
+	return m.files.copy(to, e.object+" "+unsayable.ReplaceAllString(e.name, "?"))
 }
+
+// unsayable matches the characters of a path that git would drop from a request, or take for its end.
+var unsayable = regexp.MustCompile(`^[ \t]|\n|\r$`)
 
 // keepLineEnds does what [Tree.KeepLineEnds] says, for a file that was read.
 func (m *module) keepLineEnds(ctx context.Context, e *entry) {

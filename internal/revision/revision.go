@@ -34,24 +34,33 @@ type Repository struct {
 // Find returns the repository around a directory. Where there is none, GIT_DIR and GIT_WORK_TREE count, as for git.
 func Find(ctx context.Context, dir string) (*Repository, error) {
 	asked := git{dir: dir}
-	out, err := asked.run(ctx, "rev-parse", located...)
+	answers, err := asked.locate(ctx)
 	if named := os.Getenv("GIT_DIR"); named != "" && errors.Is(err, ErrNoRepository) {
 		// Both are relative to the current directory, which is the working tree when none is named.
 		repository, _ := filepath.Abs(named)
 		tree, _ := filepath.Abs(os.Getenv("GIT_WORK_TREE"))
 		asked.env = []string{"GIT_DIR=" + repository, "GIT_WORK_TREE=" + tree}
-		out, err = asked.run(ctx, "rev-parse", located...)
+		answers, err = asked.locate(ctx)
 	}
 	if err != nil {
 		return nil, err
 	}
-	answers := strings.Split(out, "\n")
 	g := git{dir: answers[1], env: []string{"GIT_DIR=" + answers[0], "GIT_WORK_TREE=" + answers[1]}}
 	return &Repository{strings.TrimSuffix(answers[2], "/"), g, g.settings(ctx), map[string]string{}}, nil
 }
 
-// located asks git for the repository, the top of its working tree, and the path of the current directory from there.
-var located = []string{"--absolute-git-dir", "--show-toplevel", "--show-prefix"}
+// locate asks git for the repository, the top of its working tree, and the path of its directory from there.
+func (g git) locate(ctx context.Context) ([]string, error) {
+	questions := []string{"--absolute-git-dir", "--show-toplevel", "--show-prefix"}
+	out, err := g.run(ctx, "rev-parse", questions...)
+	answers := strings.Split(out, "\n")
+	hasLineFeed := len(answers) > len(questions)+1
+	for i := 0; hasLineFeed && i < len(questions) && err == nil; i++ {
+		out, err = g.run(ctx, "rev-parse", questions[i])
+		answers[i] = strings.TrimSuffix(out, "\n")
+	}
+	return answers, err
+}
 
 // Commit returns the full name of the commit that a revision means. `A...B` is where the two parted, with `HEAD` for
 // one that is left out. The error is an *[UnknownError] when it means none, also for one that begins with `-`, which

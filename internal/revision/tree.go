@@ -82,6 +82,11 @@ func (t *Tree) Covers(name string) bool {
 	return below != "" && !strings.HasPrefix(below+"/", ".git/")
 }
 
+// Prefix returns the path of a directory from the top, as [Repository.Prefix] has it.
+func (t *Tree) Prefix(dir string) string {
+	return strings.TrimPrefix(path.Join("/", relpath.Local(t.dir, dir)), "/")
+}
+
 // Lstat implements [view.View].
 func (t *Tree) Lstat(name string) (fs.FileInfo, error) {
 	if !t.Covers(name) {
@@ -100,7 +105,7 @@ func (t *Tree) ReadLink(name string) (string, error) {
 		return view.Disk{}.ReadLink(name)
 	}
 	e, err := t.find(name)
-	if err != nil || e.mode != modeLink {
+	if err != nil || e.fileMode()&fs.ModeSymlink == 0 {
 		return "", cmp.Or[error](err, syscall.EINVAL)
 	}
 	content, err := t.content(e)

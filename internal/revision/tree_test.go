@@ -65,3 +65,30 @@ func TestSubmodules(t *testing.T) {
 	r.git("rm", "--quiet", "my parts")
 	want(t, filesIn(t, r.open(r.find("."), "HEAD"), r.dir+"/my parts/d", "."), "inner/i 1\n", "o 2\n")
 }
+
+// TestWithoutLinks holds that a link is a file where a checkout makes one of it.
+func TestWithoutLinks(t *testing.T) {
+	r := newRepository(t, "-- a --\n1\n")
+	if err := os.Symlink("a", r.dir+"/link"); err != nil {
+		t.Fatal(err)
+	}
+	r.commit("")
+	want(t, r.at("HEAD", "link"), "link 1\n")
+	r.git("config", "core.symlinks", "false")
+	want(t, r.at("HEAD", "link"), "link a")
+}
+
+// TestOddNames holds that no file gets the attributes of another name, wherever the repository and its attributes are.
+func TestOddNames(t *testing.T) {
+	r := &repository{t, filepath.Join(t.TempDir(), "two\nlines")}
+	r.write("-- attributes --\na eol=crlf\n")
+	for _, name := range []string{"a", " a", "a\r", "a\nb"} {
+		if err := os.WriteFile(filepath.Join(r.dir, name), []byte("1\n"), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	r.git("init", "--quiet")
+	r.commit("")
+	r.git("config", "core.attributesFile", "attributes")
+	want(t, r.at("HEAD", "."), " a 1\n", "a 1\r\n", "a\nb 1\n", "a\r 1\n", "attributes a eol=crlf\n")
+}

@@ -16,19 +16,16 @@ import (
 // WorkTree says how git sees the files around a directory. It runs git only when it is asked. Where git does not
 // answer, files are what they are on the disk. It is not safe for concurrent use.
 type WorkTree struct {
-	// Ignored are the ignored files that [WorkTree.Keeps] has met, as absolute paths without links.
-	Ignored []string
-
-	top    func() *checkout // nil outside of a repository
-	open   func(git) *checkout
-	around map[string]*checkout // the innermost one, by directory
+	top    func() *working // nil outside of a repository
+	open   func(git) *working
+	around map[string]*working // the innermost one, by directory
 }
 
-// checkout is the working tree of one repository. All paths are absolute.
-type checkout struct {
+// working is the working tree of one repository. All paths are absolute.
+type working struct {
 	dir     string
-	outer   *checkout              // of a submodule
-	ignored func() map[string]bool // files and whole directories
+	outer   *working               // of a submodule
+	ignored func() map[string]bool // files and whole directories; false for the directories above them
 	index   func() map[string]indexed
 	noModes func() bool // the file system has no executable bits
 }
@@ -47,28 +44,32 @@ func (r *Repository) WorkTree(ctx context.Context) *WorkTree {
 }
 
 func newWorkTree(ctx context.Context, find func() (*Repository, error)) *WorkTree {
-	t := &WorkTree{around: map[string]*checkout{}}
-	t.open = func(g git) *checkout { return openCheckout(ctx, g, g.settings(ctx)) }
-	t.top = sync.OnceValue(func() *checkout {
+	t := &WorkTree{around: map[string]*working{}}
+	t.open = func(g git) *working { return openWorking(ctx, g, g.settings(ctx)) }
+	t.top = sync.OnceValue(func() *working {
 		r, err := find()
 		if err != nil {
 			return nil
 		}
-		return openCheckout(ctx, r.git, r.settings)
+		return openWorking(ctx, r.git, r.settings)
 	})
 	return t
 }
 
-func openCheckout(ctx context.Context, g git, settings func() map[string]string) *checkout {
+func openWorking(ctx context.Context, g git, settings func() map[string]string) *working {
 	list := func(args ...string) iter.Seq[string] {
 		out, _ := g.run(ctx, "ls-files", append(args, "-z")...)
 		return strings.FieldsFuncSeq(out, func(r rune) bool { return r == 0 })
 	}
-	c := &checkout{dir: g.dir}
+	c := &working{dir: g.dir}
 	c.ignored = sync.OnceValue(func() map[string]bool {
 		names := map[string]bool{}
 		for name := range list("--others", "--ignored", "--exclude-standard", "--directory") {
-			names[filepath.Join(c.dir, name)] = true
+			name = filepath.Join(c.dir, name)
+			names[name] = true
+			for dir := filepath.Dir(name); len(dir) > len(c.dir) && !names[dir]; dir = filepath.Dir(dir) {
+				names[dir] = false
+			}
 		}
 		return names
 	})
@@ -80,14 +81,12 @@ func openCheckout(ctx context.Context, g git, settings func() map[string]string)
 		}
 		return files
 	})
-	c.noModes = sync.OnceValue(func() bool {
-		return slices.Contains([]string{"false", "no", "off", "0"}, strings.ToLower(settings()["core.filemode"]))
-	})
+	c.noModes = func() bool { return isOff(settings()["core.filemode"]) }
 	return c
 }
 
-// checkoutOf returns the innermost checkout around a directory, or nil outside of the repository.
-func (t *WorkTree) checkoutOf(dir string) *checkout {
+// workingOf returns the innermost working tree around a directory, or nil outside of the repository.
+func (t *WorkTree) workingOf(dir string) *working {
 	c, known := t.around[dir]
 	switch {
 	case dir == t.top().dir:
@@ -95,7 +94,7 @@ func (t *WorkTree) checkoutOf(dir string) *checkout {
 	case known || dir == filepath.Dir(dir):
 		return c
 	}
-	c = t.checkoutOf(filepath.Dir(dir))
+	c = t.workingOf(filepath.Dir(dir))
 	if _, err := os.Lstat(filepath.Join(dir, ".git")); c != nil && err == nil {
 		inner := t.open(git{dir: dir})
 		inner.outer, c = c, inner
@@ -109,7 +108,7 @@ func (t *WorkTree) Ignores(name string) bool {
 	if t.top() == nil {
 		return false
 	}
-	for c := t.checkoutOf(filepath.Dir(name)); c != nil; c = c.outer {
+	for c := t.workingOf(filepath.Dir(name)); c != nil; c = c.outer {
 		for ; name != c.dir; name = filepath.Dir(name) {
 			if c.ignored()[name] {
 				return true
@@ -119,36 +118,33 @@ func (t *WorkTree) Ignores(name string) bool {
 	return false
 }
 
+// ignoresIn reports whether git ignores a file below a directory.
+func (t *WorkTree) ignoresIn(dir string) (is bool) {
+	if t.top() != nil && t.workingOf(dir) != nil {
+		_, is = t.workingOf(dir).ignored()[dir]
+	}
+	return is
+}
+
 // Keeps returns the mode that a commit would give to a file. It returns false if git ignores the file, or the one that
 // it links to. name is absolute, and mode is the mode on the disk.
 func (t *WorkTree) Keeps(name string, mode fs.FileMode) (fs.FileMode, bool) {
 	if mode&fs.ModeSymlink != 0 {
 		dir, _ := filepath.EvalSymlinks(filepath.Dir(name)) // it has the link
-		return mode, !t.meetsIgnored(filepath.Join(dir, filepath.Base(name)))
+		return mode, !t.Ignores(filepath.Join(dir, filepath.Base(name)))
 	}
 	target, err := filepath.EvalSymlinks(name)
 	if err != nil || t.top() == nil {
 		return mode, true
 	}
-	if t.meetsIgnored(target) {
-		return mode, false
-	}
-	c := t.checkoutOf(filepath.Dir(target))
-	if c == nil || t.Ignores(name) {
+	c := t.workingOf(filepath.Dir(target))
+	if c == nil || t.Ignores(target) || t.Ignores(name) {
 		return mode, false
 	}
 	if c.noModes() && c.index()[target].executable || !c.noModes() && mode&0o100 != 0 {
 		return 0o755, true
 	}
 	return 0o644, true
-}
-
-func (t *WorkTree) meetsIgnored(name string) bool {
-	is := t.Ignores(name)
-	if is {
-		t.Ignored = append(t.Ignored, name)
-	}
-	return is
 }
 
 // Hides reports whether a file is missing because a sparse checkout leaves it out. name is absolute, without links.

@@ -17,8 +17,6 @@ type File struct {
 	Data []byte
 	// Mode is 0 for that of the file which it replaces, or for that of a plain new file.
 	Mode fs.FileMode
-	// From, if set, is another view that has the file, at the same path.
-	From View
 }
 
 // Overlay returns a view in which some files are added or replaced, and those that are nil are deleted. Directories
@@ -72,8 +70,6 @@ func (o *overlay) Lstat(name string) (fs.FileInfo, error) {
 		return info, err
 	case file == nil:
 		return nil, syscall.ENOENT
-	case file.From != nil:
-		return file.From.Lstat(name)
 	default:
 		return o.info(name, file), nil
 	}
@@ -88,9 +84,7 @@ func (o *overlay) info(name string, file *File) Info {
 }
 
 func (o *overlay) ReadLink(name string) (string, error) {
-	if file, changed := o.files[name]; file != nil && file.From != nil {
-		return file.From.ReadLink(name)
-	} else if changed || o.dirs[name] != nil {
+	if _, changed := o.files[name]; changed || o.dirs[name] != nil {
 		_, err := o.Lstat(name)
 		return "", cmp.Or[error](err, syscall.EINVAL)
 	}
@@ -105,8 +99,6 @@ func (o *overlay) Open(name string) (fs.File, error) {
 		return o.base.Open(name)
 	case file == nil:
 		return nil, syscall.ENOENT
-	case file.From != nil:
-		return file.From.Open(name)
 	default:
 		return o.info(name, file).Open(bytes.NewReader(file.Data)), nil
 	}

@@ -20,8 +20,8 @@ import (
 	"syscall"
 )
 
-// View is one state of the files. It follows no symbolic links: each name is absolute and clean, and its directory has
-// no link in it. Several goroutines may use a View at once.
+// View is one state of the files. It need not follow symbolic links: each name is absolute and clean, and its
+// directory has no link in it. Several goroutines may use a View at once.
 type View interface {
 	// Lstat describes a file, a directory or a link.
 	Lstat(name string) (fs.FileInfo, error)

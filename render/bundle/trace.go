@@ -18,7 +18,7 @@ type trace struct {
 	followed bool
 
 	found    []*found
-	counted  []*found // without what only a file that does not count names
+	counted  []*found // without what only a generated file names
 	bases    []BaseConfig
 	packed   []reference
 	problems []diag.Diagnostic
@@ -33,7 +33,7 @@ type tracer struct {
 	seen      map[request]bool // the files that were searched for names
 	dir       string           // where paths start
 	inBase    bool             // the value stands in a base config
-	uncounted bool             // the file does not count for the digest
+	uncounted bool             // the file is generated, or only such a file names it
 }
 
 // complete follows the value of a trace, unless that was done.
@@ -54,7 +54,7 @@ func (t tracer) follow(m mention) {
 		return
 	}
 	file := got.assets[0]
-	t.uncounted = t.uncounted || len(got.counted) == 0
+	t.uncounted = t.uncounted || isLeftToBuild(got, file)
 	switch {
 	case m.use == ic.BaseConfig:
 		t.baseConfig(m, file)
@@ -67,6 +67,12 @@ func (t tracer) follow(m mention) {
 			t.add(m)
 		}
 	}
+}
+
+// isLeftToBuild reports whether a file does not count because it is generated. The files that it names do not count
+// either, so that a digest is the same before and after it is made. An ignored file is on both sides of a comparison.
+func isLeftToBuild(got *found, a *Asset) bool {
+	return !holds(got.counted, a) && (!a.ignored || a.Optional)
 }
 
 // add adds the files that a value names, and their problems.
@@ -189,7 +195,7 @@ func (t tracer) scriptPath(m mention, name string, fileOnly bool) bool {
 	for _, a := range got.assets {
 		if a.Mode.IsRegular() && (a.Path == name && path.Ext(name) == "" || isScript(a)) {
 			below := t
-			below.uncounted = t.uncounted || !holds(got.counted, a)
+			below.uncounted = t.uncounted || isLeftToBuild(got, a)
 			below.script(m, a)
 		}
 	}

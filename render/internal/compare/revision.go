@@ -42,17 +42,19 @@ func (d *Side) checkOut(ctx context.Context, now render.Place) render.Place {
 	work.Begin(ctx, "reading "+d.arg.Value)
 	repo, err := d.run.repository(ctx, now.Dir)
 	if err == nil {
-		d.prefix = repo.Prefix
 		d.tree, err = repo.Open(ctx, d.arg.Value)
 	}
 	if err != nil {
 		d.revisionFault(err)
 		return render.Place{}
 	}
-	dir := render.WithoutLinks(now.Dir)
-	for _, marker := range []string{now.Marker, layout.Workspace, layout.Image} {
-		if info, err := view.Stat(d.tree, filepath.Join(dir, marker)); err == nil && !info.IsDir() {
-			return render.Place{Dir: dir, Marker: marker, Standalone: marker == layout.Image}
+	// A link on the way may have led to another directory, or be missing from the revision.
+	for _, dir := range []string{view.WithoutLinks(d.tree, now.Dir), render.WithoutLinks(now.Dir)} {
+		d.prefix = d.tree.Prefix(dir)
+		for _, marker := range []string{now.Marker, layout.Workspace, layout.Image} {
+			if info, err := view.Stat(d.tree, filepath.Join(dir, marker)); err == nil && !info.IsDir() {
+				return render.Place{Dir: dir, Marker: marker, Standalone: marker == layout.Image}
+			}
 		}
 	}
 	if err := d.tree.Err(); err != nil {

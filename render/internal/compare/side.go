@@ -73,7 +73,10 @@ func (d *Side) load(ctx context.Context, now *checkout) error {
 	case d.tree == nil:
 		return d.render(ctx, nil, nil)
 	}
-	files := inPlaceOf(now, d.tree)
+	files := d.tree.In(nil)
+	if now != nil {
+		files, d.tree.KeepLineEnds = d.tree.In(now.tree), true
+	}
 	err := d.render(ctx, files, files)
 	if failure := d.tree.Err(); failure != nil {
 		d.report = diag.Report{} // its errors only follow from this one

@@ -15,7 +15,6 @@ import (
 	"tailor/internal/yamltree"
 	"tailor/render"
 	"tailor/render/bundle"
-	"tailor/render/internal/compare"
 )
 
 // at returns a followed config in a commit.
@@ -84,8 +83,7 @@ func (h *history) narrowed(marker []byte, images []string) []byte {
 // render is readSources with one text of tailor.yaml. It returns false after an error.
 func (h *history) render(marker []byte, versions map[string]*version) bool {
 	place := render.Place{Dir: h.root, Marker: h.w.Marker(), Standalone: h.w.Marker() == layout.Image}
-	o := render.OpenOptions{Edited: map[string][]byte{place.Marker: marker}, View: compare.CheckedOut(h.w, h.now, h.tree)}
-	h.tree.KeepLineEnds = false // they are no data
+	o := render.OpenOptions{Edited: map[string][]byte{place.Marker: marker}, View: h.tree.In(h.now)}
 	w, err := render.OpenContext(h.ctx, place, o, nil)
 	if err != nil {
 		return false
