@@ -9,5 +9,5 @@ import (
 func (s *run) absorb(ctx context.Context) error {
 	o := engine.AbsorbOptions{Files: s.names, OutputDir: s.text("output-dir"), DryRun: s.is("dry-run")}
 	o.Force = s.is("force")
-	return s.summarize(engine.Absorb(ctx, s.options(), o))
+	return s.summarize(engine.Absorb(ctx, s.editOptions(), o))
 }

@@ -9,7 +9,7 @@ import (
 )
 
 func (s *run) add(ctx context.Context) error {
-	return s.summarize(engine.Add(ctx, s.options(), s.names[0], s.names[1:]))
+	return s.summarize(engine.Add(ctx, s.editOptions(), s.names[0], s.names[1:]))
 }
 
 // summarize prints what a command did to the sources, and what the user may run next.

@@ -131,7 +131,16 @@ func (s *run) options() engine.Options {
 		Origin: s.line.command.Span, Progress: &s.status.progress,
 	}
 	if !s.is("quiet") {
-		o.Notify = func(remark string) { fmt.Fprintln(s.err, remark) }
+		o.Notify = s.remark
 	}
 	return o
 }
+
+// editOptions returns the options of a command that changes sources. It says what it recovers even with --quiet.
+func (s *run) editOptions() engine.Options {
+	o := s.options()
+	o.Notify = s.remark
+	return o
+}
+
+func (s *run) remark(text string) { fmt.Fprintln(s.err, text) }

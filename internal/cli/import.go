@@ -10,7 +10,7 @@ import (
 )
 
 func (s *run) importConfigs(ctx context.Context) error {
-	return s.summarize(engine.Import(ctx, s.options(), engine.ImportOptions{
+	return s.summarize(engine.Import(ctx, s.editOptions(), engine.ImportOptions{
 		Paths: s.names, FileName: s.arg("file-name"), Image: s.arg("image"), IgnoreOrder: s.args("ignore-order"),
 		DryRun: s.is("dry-run"),
 	}))

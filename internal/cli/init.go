@@ -11,5 +11,5 @@ func (s *run) init(ctx context.Context) error {
 	if len(s.names) > 1 {
 		template = s.names[1].Value
 	}
-	return s.summarize(engine.Init(ctx, s.options(), s.names[0], template))
+	return s.summarize(engine.Init(ctx, s.editOptions(), s.names[0], template))
 }

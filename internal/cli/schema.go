@@ -12,7 +12,7 @@ import (
 func (s *run) schema(ctx context.Context) error {
 	switch {
 	case s.is("write"):
-		return s.summarize(engine.WriteSchemas(ctx, s.options()))
+		return s.summarize(engine.WriteSchemas(ctx, s.editOptions()))
 	case len(s.names) > 0:
 		fmt.Fprintf(s.out, "%s", schema.Text(s.names[0].Value))
 	default:

@@ -9,11 +9,11 @@ import (
 
 func (s *run) rename(ctx context.Context) error {
 	last := len(s.names) - 1
-	return s.summarize(engine.Rename(ctx, s.options(), s.variant(s.names[:last]), s.names[last]))
+	return s.summarize(engine.Rename(ctx, s.editOptions(), s.variant(s.names[:last]), s.names[last]))
 }
 
 func (s *run) remove(ctx context.Context) error {
-	return s.summarize(engine.Remove(ctx, s.options(), s.variant(s.names)))
+	return s.summarize(engine.Remove(ctx, s.editOptions(), s.variant(s.names)))
 }
 
 // variant reads `[IMAGE] TARGET`.

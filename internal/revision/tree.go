@@ -82,10 +82,8 @@ func (t *Tree) Covers(name string) bool {
 	return below != "" && !strings.HasPrefix(below+"/", ".git/")
 }
 
-// Prefix returns the path of a directory from the top, as [Repository.Prefix] has it.
-func (t *Tree) Prefix(dir string) string {
-	return strings.TrimPrefix(path.Join("/", relpath.Local(t.dir, dir)), "/")
-}
+// FromTop turns an absolute path into one like [Repository.Prefix].
+func (t *Tree) FromTop(name string) string { return path.Join("/", relpath.Local(t.dir, name))[1:] }
 
 // Lstat implements [view.View].
 func (t *Tree) Lstat(name string) (fs.FileInfo, error) {

@@ -65,24 +65,3 @@ func IDOf(info fs.FileInfo) ID {
 	own, _ := info.(Info)
 	return ID{path: cmp.Or(own.Path, info.Name())}
 }
-
-// Withheld returns the permissions that a file must lack if it is made from one with this mode: all of the group if the
-// group cannot read that one, and likewise those of others.
-func Withheld(mode fs.FileMode) (bits fs.FileMode) {
-	for _, class := range []fs.FileMode{0o070, 0o007} {
-		if mode&class&0o044 == 0 {
-			bits |= class
-		}
-	}
-	return bits
-}
-
-// OwnLike gives a file the owner and the group of another one, as far as chown may. like may be nil.
-func OwnLike(like fs.FileInfo, chown func(uid, gid int) error) {
-	if like == nil {
-		return
-	}
-	if of, ok := like.Sys().(*syscall.Stat_t); ok && chown(int(of.Uid), int(of.Gid)) != nil {
-		_ = chown(-1, int(of.Gid))
-	}
-}

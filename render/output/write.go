@@ -124,8 +124,7 @@ func textLike(content []byte, old fs.FileInfo, withheld fs.FileMode) (perm fs.Fi
 		return 0o666 &^ withheld, text(content)
 	}
 	return 0o600, func(to *newFile) error {
-		view.OwnLike(old, to.os().Chown)
-		return textWithMode(content, old.Mode().Perm()&^withheld)(to)
+		return textWithMode(content, view.OwnerOf(old).Take(to.os().Chown, old.Mode().Perm()&^withheld))(to)
 	}
 }
 

@@ -25,6 +25,8 @@ type Dir struct {
 
 // Write creates files and makes an edit, which may be nil. It does all of it or nothing, overwrites no other file, and
 // follows no links out of the directory. The error is that of ctx.
+//
+// Deprecated: Use [tailor/render/engine.Init] or [tailor/render/engine.Add], which check what an edit does to images.
 func (d Dir) Write(ctx context.Context, files []File, edit *Edit) ([]diag.Diagnostic, error) {
 	set := changeset.New(render.Place{Dir: d.Path})
 	set.Shown = d.Shown

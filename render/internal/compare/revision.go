@@ -50,7 +50,7 @@ func (d *Side) checkOut(ctx context.Context, now render.Place) render.Place {
 	}
 	// A link on the way may have led to another directory, or be missing from the revision.
 	for _, dir := range []string{view.WithoutLinks(d.tree, now.Dir), render.WithoutLinks(now.Dir)} {
-		d.prefix = d.tree.Prefix(dir)
+		d.prefix = d.tree.FromTop(dir)
 		for _, marker := range []string{now.Marker, layout.Workspace, layout.Image} {
 			if info, err := view.Stat(d.tree, filepath.Join(dir, marker)); err == nil && !info.IsDir() {
 				return render.Place{Dir: dir, Marker: marker, Standalone: marker == layout.Image}

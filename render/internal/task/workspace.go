@@ -44,6 +44,9 @@ func FindNamed(name render.Arg, p *diag.Printer) (place render.Place, err error)
 			d.Help = "make an image of the configs that are here with `tailor import .`"
 		}
 	}
+	if place.Dir == "" || place.Standalone {
+		err = cmp.Or(changeset.Unmade(relpath.Resolve(dir, name.Value), place), err)
+	}
 	p.Prefix, p.Dir = relpath.FromHere(place.Dir), relpath.Local(place.Dir, dir)
 	return place, err
 }

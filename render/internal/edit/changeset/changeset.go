@@ -24,6 +24,7 @@ import (
 	"syscall"
 
 	"tailor/internal/diag"
+	"tailor/internal/relpath"
 	"tailor/internal/view"
 	"tailor/internal/yamledit"
 	"tailor/internal/yamltree"
@@ -37,14 +38,11 @@ type Change struct {
 	After  []byte `json:"after"`
 	// Mode is that of the old file, also after a move. It is 0 for a new file.
 	Mode fs.FileMode `json:"mode"`
+	// Owner is likewise that of the old file, or nil.
+	Owner *view.Owner `json:"owner,omitempty"`
 
-	withheld fs.FileMode // see [Set.MadeFrom]
-	private  fs.FileInfo // of a file that has caused withheld
-	original string
+	provenance
 }
-
-// Original returns the path of the file that this one is a copy of, or "".
-func (c Change) Original() string { return c.original }
 
 // Set is a set of changes that are not written yet.
 type Set struct {
@@ -66,7 +64,7 @@ func (s *Set) file(name string) (*Change, error) {
 		return c, nil
 	}
 	err := s.inRoot(func(root *os.Root) error {
-		raw, mode, err := read(root, name)
+		raw, info, err := read(root, name)
 		if errors.Is(err, syscall.ENOTDIR) {
 			for errors.Is(err, syscall.ENOTDIR) {
 				name = path.Dir(name)
@@ -76,25 +74,28 @@ func (s *Set) file(name string) (*Change, error) {
 		} else if err != nil {
 			return s.Fault(name, err)
 		}
-		s.files[name] = &Change{Path: name, Before: raw, After: raw, Mode: mode}
+		s.files[name] = &Change{Path: name, Before: raw, After: raw, Owner: view.OwnerOf(info)}
+		if info != nil {
+			s.files[name].Mode = info.Mode().Perm()
+		}
 		return nil
 	})
 	return s.files[name], err
 }
 
-// read returns the content and the permissions of a file, or nil if it does not exist.
-func read(root *os.Root, name string) ([]byte, fs.FileMode, error) {
+// read returns the content and the description of a file, or nil if it does not exist.
+func read(root *os.Root, name string) ([]byte, fs.FileInfo, error) {
 	info, err := root.Stat(name)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		return nil, 0, nil
+		return nil, nil, nil
 	case err != nil:
-		return nil, 0, err
+		return nil, nil, err
 	case !info.Mode().IsRegular():
-		return nil, 0, fs.ErrExist
+		return nil, nil, fs.ErrExist
 	}
 	raw, err := root.ReadFile(name)
-	return raw, info.Mode().Perm(), err
+	return raw, info, err
 }
 
 func same(a, b []byte) bool { return bytes.Equal(a, b) && (a == nil) == (b == nil) }
@@ -121,8 +122,7 @@ func (s *Set) Write(name string, content []byte) error {
 func (s *Set) Create(name string, content []byte) error { return s.create(name, s.InStyle(content)) }
 
 func (s *Set) create(name string, content []byte) error {
-	_, notLink := os.Readlink(s.Absolute(name))
-	if there, _ := s.Read(name); there != nil || notLink == nil { // Write returns the error
+	if there, _ := s.Read(name); there != nil || s.IsLink(name) { // Write returns the error
 		return s.Fault(name, fs.ErrExist)
 	}
 	return s.Write(name, append([]byte{}, content...))
@@ -151,35 +151,19 @@ func (s *Set) Copy(from, to string) error {
 	if err := s.create(to, c.After); err != nil {
 		return err
 	}
-	s.files[to].Mode, s.files[to].withheld = cmp.Or(s.files[to].Mode, c.Mode), c.withheld
-	s.files[to].original = cmp.Or(c.original, from)
+	twin := s.files[to]
+	twin.Mode, twin.Owner = cmp.Or(twin.Mode, c.Mode), cmp.Or(twin.Owner, c.Owner)
+	twin.provenance = c.provenance
+	twin.original = cmp.Or(c.original, from)
 	return nil
-}
-
-// MadeFrom says that a file of the set has values from the one at a path of the operating system. If it is new, only
-// those may read it who may read that one. If it exists, it keeps its mode, and [Set.Exposed] names it.
-func (s *Set) MadeFrom(name, origin string) {
-	if info, err := os.Stat(origin); err == nil && s.files[name] != nil && view.Withheld(info.Mode()) != 0 {
-		s.files[name].withheld |= view.Withheld(info.Mode())
-		s.files[name].private = info
-	}
-}
-
-// Exposed returns the files that get values from a file which fewer people may read.
-func (s *Set) Exposed() (names []string) {
-	for _, c := range s.Changes() {
-		if c.Before != nil && c.After != nil && c.Mode&c.withheld != 0 {
-			names = append(names, c.Path)
-		}
-	}
-	return names
 }
 
 // Reset takes all changes out of the set.
 func (s *Set) Reset() {
 	for _, c := range s.files {
-		if c.After, c.withheld, c.private, c.original = c.Before, 0, nil, ""; c.Before == nil {
-			c.Mode = 0
+		c.After, c.provenance = c.Before, provenance{}
+		if c.Before == nil {
+			c.Mode, c.Owner = 0, nil
 		}
 	}
 }
@@ -191,6 +175,25 @@ func (s *Set) Place() render.Place { return s.place }
 func (s *Set) Absolute(name string) string {
 	name = filepath.Join(s.place.Dir, name)
 	return filepath.Join(render.WithoutLinks(filepath.Dir(name)), filepath.Base(name))
+}
+
+// IsLink reports whether a file on the disk is a symbolic link.
+func (s *Set) IsLink(name string) bool {
+	_, err := os.Readlink(s.Absolute(name))
+	return err == nil
+}
+
+// Around returns the innermost directory around a file that has an entry with some name, such as `.git`. It looks no
+// further than the root, and returns "." for that or none.
+func (s *Set) Around(name, entry string) string {
+	root := render.WithoutLinks(s.place.Dir)
+	dir := path.Dir(relpath.Local(root, s.Absolute(name)))
+	for ; dir != "."; dir = path.Dir(dir) {
+		if _, err := os.Lstat(filepath.Join(root, dir, entry)); err == nil {
+			break
+		}
+	}
+	return dir
 }
 
 // Document parses a file with the changes so far. One that does not exist is empty.

@@ -3,7 +3,6 @@ package changeset
 import (
 	"cmp"
 	"context"
-	"errors"
 	"io/fs"
 	"maps"
 	"os"
@@ -16,7 +15,6 @@ import (
 
 	otiai "github.com/otiai10/copy"
 
-	"tailor/internal/view"
 	"tailor/render"
 	"tailor/render/bundle"
 )
@@ -42,7 +40,7 @@ func (s *Set) Check() error {
 }
 
 // Commit writes the changes. It first writes the journal and all new content under other names, so a full disk stops it
-// before a source changes. After any error, no source has changed.
+// before a source changes. After a later error it takes back what it did; if that fails too, the error says so.
 func (s *Set) Commit(ctx context.Context) error {
 	changes := s.Changes()
 	if len(changes) == 0 {
@@ -55,12 +53,14 @@ func (s *Set) Commit(ctx context.Context) error {
 		if err := writeJournal(root, changes); err != nil {
 			return s.Fault(changes[0].Path, err)
 		}
-		if err := s.apply(ctx, root, changes); err != nil {
-			_ = s.undo(ctx, root, changes) // the journal then stays for the next run
-			return err
+		err := s.apply(ctx, root, changes)
+		if err != nil {
+			if stuck := s.undo(ctx, root, changes); stuck != nil {
+				return stuck
+			}
 		}
 		_ = closeJournal(root, changes) // or the next run does
-		return nil
+		return err
 	})
 }
 
@@ -136,48 +136,13 @@ func (c Change) finish(root *os.Root, staged string) error {
 	if c.After == nil {
 		return root.Remove(c.Path)
 	}
-	info, err := root.Stat(staged)
-	if err != nil {
+	if err := c.giveAccess(root, staged); err != nil {
 		return err
 	}
-	mode := cmp.Or(c.Mode, info.Mode()).Perm()
-	if c.Before == nil {
-		mode &^= c.withheld
-	}
-	if mode != info.Mode() {
-		if err := root.Chmod(staged, mode); err != nil {
-			return err
-		}
-	}
-	like := cmp.Or(c.original, c.Path)
-	old, _ := root.Stat(like) // nil for a new file
-	ownLike(root, staged, cmp.Or(old, c.private))
-	if err := mkdirLike(root, path.Dir(c.Path), path.Dir(like)); err != nil {
+	if err := mkdirLike(root, path.Dir(c.Path), path.Dir(cmp.Or(c.original, c.Path))); err != nil {
 		return err
 	}
 	return root.Rename(staged, c.Path)
-}
-
-// ownLike gives a file the owner and the group of another one, as far as this user may.
-func ownLike(root *os.Root, name string, like fs.FileInfo) {
-	view.OwnLike(like, func(uid, gid int) error { return root.Lchown(name, uid, gid) })
-}
-
-// mkdirLike makes a directory and those above it, each with the mode and the owner of its counterpart in another path.
-func mkdirLike(root *os.Root, dir, like string) error {
-	if _, err := root.Stat(dir); !errors.Is(err, fs.ErrNotExist) || dir == "." {
-		return err
-	}
-	old, _ := root.Stat(like) // nil if it is new too
-	err := mkdirLike(root, path.Dir(dir), path.Dir(like))
-	if err == nil {
-		err = root.Mkdir(dir, fs.ModePerm)
-	}
-	if err == nil && old != nil {
-		ownLike(root, dir, old)
-		_ = root.Chmod(dir, old.Mode()|0o700) // not every file system has modes
-	}
-	return err
 }
 
 // check returns why the change cannot be made.
@@ -186,7 +151,7 @@ func (c Change) check(root *os.Root) error {
 		return errGit
 	}
 	if _, err := root.Readlink(c.Path); err == nil {
-		return errLink
+		return ErrLink
 	}
 	there, _, err := read(root, c.Path)
 	if err == nil && !same(there, c.Before) {

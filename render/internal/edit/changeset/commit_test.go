@@ -1,11 +1,15 @@
 package changeset_test
 
 import (
+	"context"
 	"errors"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
+	"tailor/internal/diag"
+	"tailor/internal/view"
 	"tailor/render/internal/edit/changeset"
 )
 
@@ -38,5 +42,53 @@ func TestExposed(t *testing.T) {
 	set.MadeFrom("by-l/b.yaml", private)
 	if names := set.Exposed(); names != nil {
 		t.Error(names)
+	}
+}
+
+// TestUndoFails moves the workspace away before the last step, so that no content can be staged any more.
+func TestUndoFails(t *testing.T) {
+	t.Parallel()
+	dir, set := prepare(t)
+	moved, left := filepath.Join(t.TempDir(), "moved"), len(set.Changes())
+	err := set.Commit(watched{t.Context(), func() error {
+		if left--; left > 0 {
+			return nil
+		}
+		return errors.Join(os.Rename(dir, moved), os.WriteFile(dir, nil, 0o600), context.Canceled)
+	}})
+	if d, ok := errors.AsType[*diag.Diagnostic](err); !ok || !strings.Contains(d.Help, "half changed") {
+		t.Error(err)
+	}
+	if _, stays := contents(moved)[changeset.Journal]; !stays {
+		t.Error("the journal is gone")
+	}
+}
+
+// TestRecoveredOwner kills a run that has deleted a file. The file comes back with its owner.
+func TestRecoveredOwner(t *testing.T) {
+	t.Parallel()
+	dir, prepared := prepare(t)
+	want, name := view.Owner{User: 1234, Group: 5678}, filepath.Join(dir, "by-k", "a.yaml")
+	if err := os.Chown(name, want.User, want.Group); err != nil {
+		t.Skip("only root can give a file away")
+	}
+	set, journal := changeset.New(prepared.Place()), filepath.Join(dir, changeset.Journal)
+	var text []byte
+	err := errors.Join(set.Delete("by-k/a.yaml"), set.Delete("image.yaml"),
+		set.Commit(watched{t.Context(), func() (err error) {
+			text, err = os.ReadFile(journal)
+			return err
+		}}),
+		os.WriteFile(journal, text, 0o600), os.WriteFile(filepath.Join(dir, "image.yaml"), []byte(image), 0o600))
+	if err != nil {
+		t.Fatal(err)
+	}
+	release, err := changeset.New(prepared.Place()).Begin(t.Context(), func(string) {})
+	if err != nil {
+		t.Fatal(err)
+	}
+	release()
+	if info, err := os.Stat(name); err != nil || *view.OwnerOf(info) != want || info.Mode() != 0o640 {
+		t.Error(info, err)
 	}
 }

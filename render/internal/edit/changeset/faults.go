@@ -21,10 +21,10 @@ const (
 // The causes that [Set.Fault] has words for.
 var (
 	ErrChanged = errors.New("it was changed meanwhile")
+	ErrLink    = errors.New("it is a symbolic link")
 
 	errNoDirectory = errors.New("no directory")
 	errGit         = errors.New("git keeps its own files there")
-	errLink        = errors.New("it is a symbolic link")
 	errJournal     = errors.New("it is damaged")
 )
 
@@ -39,7 +39,7 @@ func (s *Set) Fault(name string, err error) *diag.Diagnostic {
 		code, help = CodeUneditable, "nothing was written: make the change in this file yourself"
 	case errors.Is(err, errJournal):
 		code, message, help = CodeUneditable, "`"+shown+"` is damaged", "check your sources, and remove this file"
-	case errors.Is(err, errLink):
+	case errors.Is(err, ErrLink):
 		code, message, help = CodeUneditable, "`"+shown+"` is a symbolic link", "edit the file that it leads to"
 	case errors.Is(err, ErrChanged):
 		code, message, help = CodeUneditable, "`"+shown+"` was changed meanwhile", "nothing was written: run `tailor` again"

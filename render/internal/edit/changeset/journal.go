@@ -8,10 +8,13 @@ import (
 	"maps"
 	"os"
 	"path"
+	"path/filepath"
 	"slices"
 	"strconv"
 
 	"tailor/internal/diag"
+	"tailor/internal/layout"
+	"tailor/internal/relpath"
 	"tailor/internal/source"
 	"tailor/render"
 	"tailor/render/bundle"
@@ -41,6 +44,34 @@ func (s *Set) Unfinished() (found []diag.Diagnostic) {
 		return nil
 	})
 	return found
+}
+
+// Unmade returns the error about a stopped run that was to make a workspace at or above a directory, or nil. found is
+// the lone image that the directory seems to have, or the zero Place; it counts as a workspace unless that run made it.
+func Unmade(dir string, found render.Place) error {
+	for up, below := dir, ""; up != below; up, below = filepath.Dir(up), up {
+		name := filepath.Join(up, Journal)
+		if _, err := os.Lstat(name); err != nil {
+			continue
+		}
+		var changes []Change
+		_ = New(render.Place{Dir: up}).inRoot(func(root *os.Root) (err error) { // a damaged one has no changes
+			changes, err = readJournal(root)
+			return err
+		})
+		markers := []string{layout.Workspace, layout.Image}
+		if found.Dir != "" {
+			markers = []string{relpath.Local(up, filepath.Join(found.Dir, found.Marker))}
+		}
+		makes := func(c Change) bool { return c.Before == nil && slices.Contains(markers, c.Path) }
+		if up != found.Dir && slices.ContainsFunc(changes, makes) {
+			return new(diag.New(render.CodeUnfinished, source.NewOutputPath(relpath.FromHere(name)).Whole(),
+				"a command that makes this workspace was stopped, or is still at work",
+				"run that `tailor import` or `tailor init` again; to keep the files as they are, remove `"+
+					relpath.FromHere(name)+"`"))
+		}
+	}
+	return nil
 }
 
 // progress sorts the changes of a journal by what their files have now.
@@ -83,7 +114,7 @@ func isStaged(root *os.Root, name string, index int) bool {
 }
 
 func (c Change) reversed() Change {
-	return Change{Path: c.Path, Before: c.After, After: c.Before, Mode: c.Mode}
+	return Change{Path: c.Path, Before: c.After, After: c.Before, Mode: c.Mode, Owner: c.Owner}
 }
 
 func (s *Set) notesOn(p progress) (notes []string) {
@@ -131,7 +162,7 @@ func closeJournal(root *os.Root, changes []Change) error {
 		if inGit(root, c.Path) {
 			continue
 		}
-		_ = root.Remove(temporary(c.Path)) // 6cd41a3 staged each file there
+		_ = root.Remove(temporary(c.Path))
 		for dir := path.Dir(c.Path); !dirs[dir]; dir = path.Dir(dir) {
 			dirs[dir] = true
 		}
@@ -145,7 +176,7 @@ func closeJournal(root *os.Root, changes []Change) error {
 	return root.Remove(Journal)
 }
 
-// temporary returns a path for the new content of a file, beside it.
+// temporary returns the path beside a file at which the journal is staged. 6cd41a3 staged all files that way.
 func temporary(name string) string {
 	return path.Join(path.Dir(name), fmt.Sprintf("%s-%.8x", stagingName, sha256.Sum256([]byte(name))))
 }

@@ -4,8 +4,9 @@ import (
 	"context"
 	"errors"
 	"io/fs"
+	"maps"
 	"os"
-	"path"
+	"path/filepath"
 	"slices"
 	"time"
 
@@ -38,40 +39,53 @@ func (s *Set) recoverRun(ctx context.Context, root *os.Root, say func(string)) e
 		return nil
 	}
 	p := progressOf(root, changes)
-	refuse := func(why, help string) error {
-		d := diag.New(render.CodeUnfinished, source.NewPath(Journal).Whole(),
-			"a stopped run has changed a part of the sources, and "+why,
-			help+" finish or revert the change yourself, then remove `"+s.Shown(Journal)+"`")
-		d.Notes = s.notesOn(p)
-		return &d
-	}
-	switch isCommitted, err := s.isCommitted(ctx, slices.Concat(p.made, p.saved)); {
-	case !p.isHalfway():
-		if err := closeJournal(root, changes); err != nil {
-			return s.Fault(Journal, err)
+	did := "removed the journal of a stopped run; the sources stay as they are"
+	if p.isHalfway() {
+		if why, help := s.obstacle(ctx, p); why != "" {
+			d := diag.New(render.CodeUnfinished, source.NewPath(Journal).Whole(),
+				"a stopped run has changed a part of the sources, and "+why,
+				help+" finish or revert the change yourself, then remove `"+s.Shown(Journal)+"`")
+			d.Notes = s.notesOn(p)
+			return &d
 		}
-		say("removed the journal of a stopped run; the sources stay as they are")
-	case err != nil:
-		return refuse("git cannot tell whether that part is committed: "+err.Error(), "repair git and run this again; or")
-	case isCommitted:
-		return refuse("that part is committed", "tailor takes back no commit:")
-	case p.builtOn != nil: // without the rest, a value that has moved out of such a file would be nowhere
-		return refuse("that part was edited since", "undo the edit of "+s.some(p.builtOn)+" and run this again; or")
-	default:
 		if err := s.undo(ctx, root, changes); err != nil {
 			return err
 		}
-		say("took back what a stopped run did to " + s.some(p.made))
+		did = "took back what a stopped run did to " + s.some(p.made)
 	}
+	if err := closeJournal(root, changes); err != nil {
+		return s.Fault(Journal, err)
+	}
+	say(did)
 	if len(p.saved) > 0 {
 		say("check what was saved since that run, which stays: " + s.some(p.saved))
 	}
 	return nil
 }
 
-// isCommitted reports whether HEAD has the result of one of the changes.
-func (s *Set) isCommitted(ctx context.Context, changes []Change) (bool, error) {
-	repo, err := revision.Find(ctx, s.place.Dir)
+// obstacle returns why a half-made change must stay, and how the help begins. why is "" if it can be taken back.
+func (s *Set) obstacle(ctx context.Context, p progress) (why, help string) {
+	byRepository := map[string][]Change{} // a submodule has commits of its own
+	for _, c := range slices.Concat(p.made, p.saved) {
+		dir := s.Around(c.Path, ".git")
+		byRepository[dir] = append(byRepository[dir], c)
+	}
+	for _, dir := range slices.Sorted(maps.Keys(byRepository)) {
+		if is, err := s.isCommitted(ctx, dir, byRepository[dir]); err != nil {
+			return "git cannot tell whether that part is committed: " + err.Error(), "repair git and run this again; or"
+		} else if is {
+			return "that part is committed", "tailor takes back no commit:"
+		}
+	}
+	if p.builtOn != nil { // without the rest, a value that has moved out of such a file would be nowhere
+		return "that part was edited since", "undo the edit of " + s.some(p.builtOn) + " and run this again; or"
+	}
+	return "", ""
+}
+
+// isCommitted reports whether the HEAD of the repository around a directory has the result of one of the changes.
+func (s *Set) isCommitted(ctx context.Context, dir string, changes []Change) (bool, error) {
+	repo, err := revision.Find(ctx, filepath.Join(s.place.Dir, dir))
 	if errors.Is(err, revision.ErrNoRepository) || errors.Is(err, revision.ErrNoGit) {
 		return false, nil
 	} else if err != nil {
@@ -87,25 +101,25 @@ func (s *Set) isCommitted(ctx context.Context, changes []Change) (bool, error) {
 	return slices.ContainsFunc(changes, func(c Change) bool {
 		text, err := fs.ReadFile(head, s.Absolute(c.Path))
 		if c.After == nil {
-			return err != nil && repo.Had(ctx, path.Join(repo.Prefix, c.Path))
+			return err != nil && repo.Had(ctx, head.FromTop(s.Absolute(c.Path)))
 		}
 		return err == nil && source.New("", text).Text == source.New("", c.After).Text // git may change line ends
 	}), head.Err()
 }
 
-// undo takes back the changes that were made, except in files that were saved since. Then it removes the journal.
+// undo takes back the changes that were made, except in files that were saved since.
 func (s *Set) undo(ctx context.Context, root *os.Root, changes []Change) error {
 	back := progressOf(root, changes).made
+	if len(back) == 0 {
+		return nil
+	}
 	for i, c := range back {
 		back[i] = c.reversed()
 	}
-	if len(back) > 0 {
-		if err := s.apply(context.WithoutCancel(ctx), root, back); err != nil {
-			return err
-		}
+	err := s.apply(context.WithoutCancel(ctx), root, back)
+	if d, ok := errors.AsType[*diag.Diagnostic](err); ok {
+		d.Notes = s.notesOn(progressOf(root, changes))
+		d.Help = "the sources are half changed: fix this and run the command again, which first takes that back"
 	}
-	if err := closeJournal(root, changes); err != nil {
-		return s.Fault(Journal, err)
-	}
-	return nil
+	return err
 }

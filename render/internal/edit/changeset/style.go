@@ -2,7 +2,6 @@ package changeset
 
 import (
 	"bytes"
-	"os"
 	"slices"
 	"strings"
 
@@ -25,7 +24,7 @@ func (s *Set) IgnoreOutputs() {
 	const name = IgnoreFile
 	lines := []string{"/" + layout.DefaultOutput + "/", render.OutputManifest}
 	text, err := s.Read(name)
-	if _, notLink := os.Readlink(s.Absolute(name)); err != nil || notLink == nil {
+	if err != nil || s.IsLink(name) {
 		return
 	}
 	end := yamledit.LineEnd(text)
