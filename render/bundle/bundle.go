@@ -86,10 +86,10 @@ type Bundle struct {
 	// Patterns are the globs with which scripts and `assets:` name assets. They start at Dir.
 	Patterns []string
 	// Unlisted are the starts of paths that images may read and that are not among Files: a script computes the rest, or
-	// they are absolute, or hold the image itself. They start at Dir.
-	Unlisted []string
+	// they are absolute, or hold the image itself.
+	Unlisted []PathStart
 	// Guessed are more such starts, of which most are mere words of a script. Only a bundle with ByStamp has them.
-	Guessed []string
+	Guessed []PathStart
 	// Sources are the files that the bundle is made from. They must not be overwritten or removed.
 	Sources FileSet
 	// Overlaps is true when the output directory has sources in it.
@@ -98,6 +98,15 @@ type Bundle struct {
 	InPlace bool
 
 	root view.Root
+}
+
+// PathStart is the start of paths that an image may read.
+type PathStart struct {
+	// Path is relative to the root of the bundle.
+	Path  string
+	Image *render.Image
+	// By is the value that has the path, or that names the script which has it.
+	By diag.Label
 }
 
 // Config is one config of a bundle.

@@ -51,6 +51,7 @@ type finder struct {
 type image struct {
 	scope
 
+	of         *render.Image
 	header     string            // before the text of each config
 	hasPrivate bool              // not everybody may read all its sources
 	required   []yamltree.Path   // the places of `checks.files`
@@ -113,7 +114,7 @@ func (f *finder) image(img *render.Image) *image {
 	documents, texts := img.Included()
 	f.fileSet(texts)
 	out := &image{
-		scope: f.scope(path.Join(f.prefix, img.Dir)), included: f.fileSet(documents), required: img.Files,
+		of: img, scope: f.scope(path.Join(f.prefix, img.Dir)), included: f.fileSet(documents), required: img.Files,
 		rests: map[string]*found{}, found: map[request]*found{}, traces: map[mention]*trace{},
 		seed: maphash.MakeSeed(), inputs: map[uint64][]*inputs{}, links: map[string][]*Asset{},
 	}

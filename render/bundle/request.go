@@ -123,7 +123,7 @@ func (s *search) start(r request, name string) {
 	case r.value == "":
 	case path.IsAbs(r.value):
 		if inside := relpath.Local(s.b.Dir, view.WithoutLinks(s.w.View(), r.value)); inside != "" && r.kind.isDeclared() {
-			s.b.Unlisted = append(s.b.Unlisted, strings.TrimSuffix(inside, "."))
+			s.b.Unlisted = append(s.b.Unlisted, PathStart{strings.TrimSuffix(inside, "."), s.img.of, s.by})
 		}
 		s.leaveOut(render.CodeUncounted, r.value, "the path is absolute",
 			"move it into the workspace and write a relative path, or build again yourself when it changes")

@@ -48,7 +48,7 @@ func (s *search) above(name, shown string) {
 // around handles the directory of the image and those around it, which have sources and output.
 func (s *search) around(name, shown string) {
 	if s.kind.isDeclared() && s.kind != inAssets {
-		s.b.Unlisted = append(s.b.Unlisted, name+"/")
+		s.b.Unlisted = append(s.b.Unlisted, PathStart{name + "/", s.img.of, s.by})
 		s.leaveOut(render.CodeWholeDirectory, shown, "it holds the definition of the image",
 			"move what the image needs into a directory of its own, and name that")
 	}

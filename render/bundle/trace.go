@@ -151,7 +151,7 @@ func (t tracer) scriptPaths(m mention, own string, paths []ic.ScriptPath) {
 		if m.kind = nearScript; p.Mounted {
 			dir, m.kind = t.dir, inScript
 		}
-		t.noteStart(dir, p)
+		t.noteStart(m, dir, p)
 		if p.Computed {
 			continue
 		}
@@ -163,7 +163,7 @@ func (t tracer) scriptPaths(m mention, own string, paths []ic.ScriptPath) {
 }
 
 // noteStart notes the paths that a script may go on to compute from a word. dir is where that starts.
-func (t tracer) noteStart(dir string, p ic.ScriptPath) {
+func (t tracer) noteStart(m mention, dir string, p ic.ScriptPath) {
 	starts := &t.b.Guessed
 	switch {
 	case p.Computed && !p.Guessed:
@@ -173,7 +173,9 @@ func (t tracer) noteStart(dir string, p ic.ScriptPath) {
 	case !p.Computed && !p.Mounted: // as in `join(dir, "files", name)`
 		p.Path += "/"
 	}
-	*starts = append(*starts, dir+"/"+p.Path, t.dir+"/"+p.Path)
+	for _, from := range []string{dir, t.dir} {
+		*starts = append(*starts, PathStart{from + "/" + p.Path, t.img.of, m.label()})
+	}
 }
 
 // scriptPath adds what a path or pattern of a script names, and reports whether there is anything.

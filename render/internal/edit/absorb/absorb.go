@@ -21,6 +21,7 @@ import (
 	"tailor/render"
 	"tailor/render/internal/edit/changeset"
 	"tailor/render/internal/edit/placement"
+	"tailor/render/internal/edit/prove"
 	"tailor/render/internal/edit/tidy"
 	"tailor/render/internal/exported"
 )
@@ -198,7 +199,7 @@ func (r *run) finish(ctx context.Context) error {
 	}
 	r.describe(placed)
 	r.keepPrivate(placed)
-	return r.prove(ctx, r.goals())
+	return r.prove(ctx, prove.Intent{Goals: r.goals()})
 }
 
 // keepPrivate tells the set from which configs the placed values come.

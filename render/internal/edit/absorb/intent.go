@@ -60,7 +60,7 @@ func (r *run) goals() map[string]prove.Goal {
 }
 
 // prove checks the set. The files that only removed, renamed and edited cells included may go.
-func (r *run) prove(ctx context.Context, goals map[string]prove.Goal) (err error) {
+func (r *run) prove(ctx context.Context, in prove.Intent) (err error) {
 	if r.before.err != nil && r.now.err != nil {
 		return r.before.err
 	}
@@ -72,6 +72,7 @@ func (r *run) prove(ctx context.Context, goals map[string]prove.Goal) (err error
 			}
 		}
 	}
-	r.notes, err = prove.Check(ctx, r.set, prove.Intent{Goals: goals, Gone: r.gone, Unused: unused})
+	in.Gone, in.Unused = r.gone, unused
+	r.notes, err = prove.Check(ctx, r.set, in)
 	return err
 }

@@ -5,6 +5,9 @@ import (
 	"strings"
 
 	"tailor/fragments"
+	"tailor/internal/diag"
+	"tailor/internal/relpath"
+	"tailor/internal/source"
 	"tailor/internal/yamltree"
 	"tailor/matrix"
 )
@@ -94,7 +97,25 @@ func (e Editor) gather(from []string, to string) error {
 	if from[0] == to {
 		return nil
 	}
+	if err := e.checkNeighbors(from[0], to); err != nil {
+		return err
+	}
 	return e.Set.Move(from[0], to)
+}
+
+// checkNeighbors refuses to give a fragment a path that another image in its directory cannot have.
+func (e Editor) checkNeighbors(from, to string) error {
+	for _, other := range e.Workspace.Images {
+		if other == e.Image || other.Dir != e.Image.Dir {
+			continue
+		}
+		if f, faults := fragments.Parse(relpath.Local(other.Dir, to), fragments.Image{Matrix: other.Matrix}); f == nil {
+			return new(diag.New(faults[0].Code, source.NewPath(from).Whole(),
+				"`"+other.Name+"` has this fragment too, and cannot have it as `"+e.Set.Shown(to)+"`: "+faults[0].Message,
+				"change both images yourself, or first give each a directory of its own"))
+		}
+	}
+	return nil
 }
 
 // moveInto joins a fragment with another layer, and deletes it.

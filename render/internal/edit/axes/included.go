@@ -9,11 +9,13 @@ import (
 	"strings"
 
 	"tailor/directives"
+	"tailor/internal/relpath"
 	"tailor/internal/template"
 	"tailor/internal/yamledit"
 	"tailor/internal/yamltree"
 	"tailor/matrix"
 	"tailor/render"
+	"tailor/render/internal/edit/changeset"
 )
 
 // included is a file that a cell includes.
@@ -66,13 +68,25 @@ func (e Editor) renameIncluded(old matrix.Pair, name string) error {
 				if there, _ := e.Set.Read(to); there != nil && bytes.Equal(there, old) {
 					continue
 				}
-				if err := e.Set.Copy(in.file, to); err != nil {
+				if err := e.copyIncluded(in.file, to); err != nil {
 					return err
 				}
 			}
 		}
 	}
 	return nil
+}
+
+// copyIncluded copies a file to its new name. A copy in place of a link would no longer follow the link's target.
+func (e Editor) copyIncluded(from, to string) error {
+	for name := from; !relpath.IsWithin(to, name) && name != path.Dir(name); name = path.Dir(name) {
+		if e.Set.IsLink(name) {
+			d := e.Set.Fault(name, changeset.ErrLink)
+			d.Help = "rename the link first, so that `" + e.Set.Shown(to) + "` exists"
+			return d
+		}
+	}
+	return e.Set.Copy(from, to)
 }
 
 // Included yields the files that a cell includes, and whether they go with their last cell: those that an include names

@@ -28,6 +28,8 @@ func (p *proof) checkCells() error {
 			p.refuseCell(p.after, now, "change")
 		case was == nil:
 			p.checkNewInputs(now)
+		case p.before.skipped[was.Cell] != p.after.skipped[now.Cell]:
+			p.refuseCell(p.after, now, "change the `skip` of")
 		case was.Digest != now.Digest:
 			p.checkNamed(was, now)
 			p.checkMoved(goal, was, now)

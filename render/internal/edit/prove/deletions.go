@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"tailor/internal/diag"
+	"tailor/internal/revision"
 	"tailor/internal/source"
 	"tailor/internal/template"
 	"tailor/internal/yamledit"
@@ -15,23 +16,26 @@ import (
 
 // deleteUnused deletes the unused files that can go, and says why the others stay.
 func (p *proof) deleteUnused(ctx context.Context) (err error) {
-	if len(p.Unused) == 0 {
+	isLoaded := p.after.loaded()
+	unused := slices.DeleteFunc(slices.Sorted(maps.Keys(p.Unused)), func(name string) bool {
+		return !p.after.has(name) || isLoaded[render.WithoutLinks(p.set.Absolute(name))]
+	})
+	if len(unused) == 0 {
 		return nil
 	}
-	isLoaded := p.after.loaded()
-	kept, readers, deletes := p.after.comments(), p.readers(), false
-	for _, name := range slices.Sorted(maps.Keys(p.Unused)) {
-		if !p.after.has(name) || isLoaded[render.WithoutLinks(p.set.Absolute(name))] {
-			continue
+	kept, readers, ignored, deletes := p.after.comments(), p.readers(), p.onlyCopies(ctx, unused), false
+	for _, name := range unused {
+		switch why := p.reasonToKeep(name, readers, kept, ignored); {
+		case why != "":
+			p.note("nothing includes %s any more; it stays, because %s", p.set.Shown(name), why)
+		case !p.Unused[name]:
+			p.note("nothing includes %s any more; it stays", p.set.Shown(name))
+		default:
+			if err := p.set.Delete(name); err != nil {
+				return err
+			}
+			deletes = true
 		}
-		if why := p.reasonToKeep(name, readers, kept); why != "" || !p.Unused[name] {
-			p.note("nothing includes %s any more; it stays%s", p.set.Shown(name), why)
-			continue
-		}
-		if err := p.set.Delete(name); err != nil {
-			return err
-		}
-		deletes = true
 	}
 	if deletes {
 		p.after, err = take(ctx, p.set, nil)
@@ -39,28 +43,37 @@ func (p *proof) deleteUnused(ctx context.Context) (err error) {
 	return err
 }
 
-// reasonToKeep returns the end of a sentence that says why a file stays, or "".
-func (p *proof) reasonToKeep(name string, readers, kept map[string]bool) string {
+// reasonToKeep returns why a file that nothing includes stays, or "".
+func (p *proof) reasonToKeep(name string, readers, kept, ignored map[string]bool) string {
 	text, _ := p.set.Read(name) // the workspace has read it
 	switch own := p.set.Absolute(name); {
 	case readers[own]:
-		return ", because an image has it as an input"
+		return "an image has it as an input"
 	case own != render.WithoutLinks(own):
-		return ", because it is a link"
+		return "it is a link"
 	case len(p.after.renderErrors) > 0:
-		return ", because a cell with errors may read it"
-	case len(p.hidden) > 0:
-		return ", because what the sparse checkout hides may read it"
-	case p.startsWith(name, p.after.Unlisted...) || p.startsWith(name, p.after.Guessed...):
-		return ", because an image may read it " + unlisted
-	case p.after.isNamedInSources(name):
-		return ", because a source still names it"
-	case p.isBesideExcluded(name):
-		return ", because an image in `images.exclude` may read it"
+		return "a cell with errors may read it"
+	case p.unseenReader(name) != "":
+		return p.unseenReader(name)
 	case len(p.lostComments(name, text, kept)) > 0:
-		return ", because it has comments"
+		return "it has comments"
+	case ignored[name]:
+		return "git ignores it, so no commit has a copy"
 	}
 	return ""
+}
+
+// onlyCopies returns those files that git ignores and that do not move. It has none if git ignores the whole workspace.
+func (p *proof) onlyCopies(ctx context.Context, names []string) map[string]bool {
+	marker := p.set.Place().Marker
+	ignored := revision.IgnoredAmong(ctx, p.set.Place().Dir, append(slices.Clip(names), marker))
+	if ignored[marker] {
+		return nil
+	}
+	for _, c := range p.set.Changes() {
+		delete(ignored, c.Original())
+	}
+	return ignored
 }
 
 // readers returns the files that are inputs afterwards. A pattern of `assets:` or of a script passes over a file while

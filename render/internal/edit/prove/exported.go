@@ -90,9 +90,19 @@ func (p *proof) checkStaleConfigs() {
 	isStale := func(a *bundle.Asset) bool { return len(stale) > 0 && stale[p.after.target(a.Path)] }
 	var filter bundle.InputFilter
 	for i := range p.after.Configs {
-		if c := &p.after.Configs[i]; filter.Has(c, isStale) {
-			inputs := slices.Collect(c.Inputs())
-			p.loseConfig(c, p.after.fromRoot(inputs[slices.IndexFunc(inputs, isStale)].Path))
+		c := &p.after.Configs[i]
+		if !filter.Has(c, isStale) {
+			continue
+		}
+		named := p.named(c)
+		for a := range c.Inputs() {
+			switch name := p.after.fromRoot(a.Path); {
+			case !isStale(a):
+			case slices.Contains(named, name) || slices.Contains(c.Named, a.Path):
+				p.loseConfig(c, name)
+			default: // a pattern matches it
+				p.reach(c, name)
+			}
 		}
 	}
 }

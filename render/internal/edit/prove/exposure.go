@@ -3,6 +3,7 @@ package prove
 import (
 	"cmp"
 	"context"
+	"path"
 	"slices"
 
 	"tailor/internal/revision"
@@ -17,22 +18,51 @@ func (p *proof) noteExposure(ctx context.Context) {
 		p.note("%s gets values from a private file and keeps its mode; `chmod go= %s` hides them",
 			p.set.Shown(name), shell.Quote(p.set.Shown(name)))
 	}
-	created := slices.DeleteFunc(p.set.Changes(), func(c changeset.Change) bool { return c.Before != nil })
-	if len(created) == 0 {
+	written := slices.DeleteFunc(p.set.Changes(), func(c changeset.Change) bool {
+		return c.After == nil || c.Before != nil && c.Sources() == nil
+	})
+	if len(written) == 0 {
 		return
 	}
 	names := []string{p.set.Place().Marker}
-	for _, c := range created {
-		names = append(names, c.Path, cmp.Or(c.Original(), c.Path))
+	for _, c := range written {
+		names = append(append(names, c.Path, cmp.Or(c.Original(), c.Path)), c.Sources()...)
 	}
-	ignored := revision.IgnoredAmong(ctx, p.set.Place().Dir, names)
-	for _, c := range created {
-		switch name := p.set.Shown(c.Path); {
-		case ignored[names[0]] || ignored[c.Path] == ignored[c.Original()]:
-		case ignored[c.Path]:
-			p.note("git ignores %s, so a clone would lack it: run `git add -f %s`", name, shell.Quote(name))
-		default:
-			p.note("git ignores %s, but not %s: add that to .gitignore", p.set.Shown(c.Original()), name)
+	if ignored := revision.IgnoredAmong(ctx, p.set.Place().Dir, names); !ignored[names[0]] {
+		for _, c := range written {
+			p.noteIgnored(c, ignored)
+		}
+	}
+}
+
+// noteIgnored mentions a written file that git treats otherwise than those which it is made from.
+func (p *proof) noteIgnored(c changeset.Change, ignored map[string]bool) {
+	name := p.set.Shown(c.Path)
+	switch {
+	case c.Before != nil || ignored[c.Path] == ignored[c.Original()]:
+	case ignored[c.Path]:
+		p.note("git ignores %s, so a clone would lack it: run `git add -f %s`", name, shell.Quote(name))
+	default:
+		p.note("git ignores %s, but not %s: add that to .gitignore", p.set.Shown(c.Original()), name)
+	}
+	for _, from := range c.Sources() {
+		if ignored[from] && !ignored[c.Path] {
+			p.note("git ignores %s, but not %s, which gets its values: read that before you commit", p.set.Shown(from), name)
+		}
+	}
+}
+
+// noteEmptyLinks mentions the links to a directory that the edit empties. git keeps no empty directory, so they would
+// be broken in a clone.
+func (p *proof) noteEmptyLinks() {
+	for _, c := range p.set.Changes() {
+		for dir := path.Dir(c.Path); c.After == nil && dir != "."; dir = path.Dir(dir) {
+			if !p.set.IsLink(dir) {
+				continue
+			}
+			if entries, _ := p.after.w.View().ReadDir(p.after.resolved(dir)); len(entries) == 0 {
+				p.note("left to fix: remove the link %s; its directory is empty now, so a clone would lack it", p.set.Shown(dir))
+			}
 		}
 	}
 }

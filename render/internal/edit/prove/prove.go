@@ -8,8 +8,9 @@
 //	errors.go    which new errors the edit has caused
 //	cells.go     which cells may differ, and inputs.go which of their files
 //	paths.go     the files that a changed cell names, which must still be there
+//	renamed.go   the files of renamed cells, which may have to move
 //	exported.go  cells that read the exported config of another one
-//	unseen.go    readers that no bundle shows: sparse checkouts, and paths that scripts compute
+//	unseen.go    readers that no bundle shows: sparse checkouts, other workspaces, paths that scripts compute
 //	exposure.go  who can see the written files, by their modes and through git
 //	deletions.go which unused files can go, and which comments would be lost
 package prove
@@ -25,6 +26,7 @@ import (
 	"tailor/internal/revision"
 	"tailor/internal/source"
 	"tailor/internal/yamltree"
+	"tailor/matrix"
 	"tailor/render"
 	"tailor/render/internal/edit/changeset"
 )
@@ -40,8 +42,12 @@ type Intent struct {
 	Gone map[string]bool
 	// Adds allows new cells without a goal. They may have errors, which the user is yet to fix.
 	Adds bool
-	// Verify, if set, checks the data of such cells.
+	// Verify is set by an import, and checks the data of such cells. They stand for configs that are there, so they may
+	// take the place of a base config, and may not clash in `export.outputDir`.
 	Verify func(after *render.Workspace) error
+	// Renamed is the value of an axis that becomes NewName in the cells of goals with Renames.
+	Renamed matrix.Pair
+	NewName string
 	// Unused are included files that are deleted if nothing needs them afterwards. Those with false are only mentioned.
 	Unused map[string]bool
 }
@@ -113,6 +119,8 @@ func Check(ctx context.Context, set *changeset.Set, in Intent) (notes string, er
 		}
 	}
 	p.noteLeftBehind()
+	p.noteOldNames()
+	p.noteEmptyLinks()
 	p.noteLostComments()
 	p.noteExposure(ctx)
 	return p.notes.String(), nil

@@ -19,6 +19,7 @@ type snapshot struct {
 
 	w       *render.Workspace // closed
 	bySlug  map[string]*bundle.Config
+	skipped map[*render.Cell]bool
 	defines map[string]bool   // tailor.yaml, the definitions and the fragments
 	targets map[string]string // see target; many cells have the same files
 	// The errors that show when the workspace is opened, all up to those of the configs, and those about their files.
@@ -34,14 +35,16 @@ func take(ctx context.Context, set *changeset.Set, look func(*render.Workspace) 
 	defer w.Close()
 	s := &snapshot{
 		w: w, bySlug: map[string]*bundle.Config{}, defines: map[string]bool{}, targets: map[string]string{},
-		openErrors: errorsIn(w.Report()),
+		skipped: map[*render.Cell]bool{}, openErrors: errorsIn(w.Report()),
 	}
 	for _, name := range w.Sources() {
 		s.defines[name] = true
 	}
 	plan := w.Plan(render.Selection{Faults: &diag.Report{}})
 	plan.CheckFiles(false)
-	plan.Cells = append(plan.Cells, Skipped(plan)...)
+	for _, c := range Skipped(plan) {
+		plan.Cells, s.skipped[c] = append(plan.Cells, c), true
+	}
 	var ofFiles diag.Report // with a report of its own, the bundle is collected also if some cells have errors
 	o := bundle.Options{NoAssets: w.Settings.NoAssets, Trees: true, Conversions: true, Brief: true, ByStamp: true}
 	if s.Bundle, err = bundle.Collect(w, plan, &ofFiles, o); err != nil {

@@ -1,14 +1,18 @@
 package prove
 
 import (
+	"cmp"
 	"path"
 	"slices"
 	"strings"
 
 	"tailor/internal/diag"
 	"tailor/internal/layout"
+	"tailor/internal/relpath"
+	"tailor/internal/yamledit"
 	"tailor/internal/yamltree"
 	"tailor/render"
+	"tailor/render/bundle"
 	"tailor/render/internal/edit/changeset"
 )
 
@@ -22,30 +26,84 @@ func (p *proof) checkUnseen() error {
 	}
 	// A path that may be any file of an image is hardly one of its YAML parts. Sparing them all would make an override of
 	// each edit.
-	narrow := slices.DeleteFunc(slices.Clone(p.after.Unlisted), func(start string) bool {
-		return slices.ContainsFunc(p.after.w.Images, func(img *render.Image) bool { return p.startsWith(img.Path, start) })
+	narrow := slices.DeleteFunc(slices.Clone(p.after.Unlisted), func(start bundle.PathStart) bool {
+		return slices.ContainsFunc(p.after.w.Images, func(img *render.Image) bool { return p.reader(img.Path, start) != nil })
 	})
 	for _, c := range p.set.Changes() {
 		starts := narrow
 		if slices.Contains(texts, c.Path) {
 			starts = p.after.Unlisted
 		}
-		if c.Before != nil && !p.before.defines[c.Path] && p.startsWith(c.Path, starts...) {
-			p.refuse(unproved("an image may read `"+p.set.Shown(c.Path)+"` "+unlisted, byHand), c.Path)
+		if p.isShared(c) && p.isBesideExcluded(c.Path) {
+			p.note("not checked: the images in `images.exclude`, which may read %s", p.set.Shown(c.Path))
+		}
+		if c.Before == nil || p.before.defines[c.Path] {
+			continue
+		}
+		if other := p.otherProject(c.Path, layout.Workspace); other != "" {
+			p.refuse(unproved("the images of the workspace in `"+other+"` may read `"+p.set.Shown(c.Path)+"`", byHand), c.Path)
+		} else if by := p.reader(c.Path, starts...); by != nil {
+			d := unproved("`"+p.cellWith(by)+"` may read `"+p.set.Shown(c.Path)+"` "+unlisted, byHand)
+			d.Labels = []diag.Label{{Span: p.editedFor([]string{c.Path})}, {Span: by.By.Span, Text: "through this"}}
+			p.refuse(d, c.Path)
 		}
 	}
 	return p.refused()
 }
 
+// unseenReader says who may read a file that no bundle has, or returns "".
+func (p *proof) unseenReader(name string) string {
+	switch other := cmp.Or(p.otherProject(name, layout.Workspace), p.otherProject(name, ".git")); {
+	case len(p.hidden) > 0:
+		return "what the sparse checkout hides may read it"
+	case p.reader(name, p.after.Unlisted...) != nil || p.reader(name, p.after.Guessed...) != nil:
+		return "an image may read it " + unlisted
+	case p.after.isNamedInSources(name):
+		return "a source still names it"
+	case p.isBesideExcluded(name):
+		return "an image in `images.exclude` may read it"
+	case other != "":
+		return "it belongs to the workspace or repository in " + other
+	}
+	return ""
+}
+
+// cellWith returns the slug of a cell that has the start of a path.
+func (p *proof) cellWith(start *bundle.PathStart) (slug string) {
+	for _, c := range p.after.Configs {
+		if c.Cell.Image != start.Image {
+			continue
+		}
+		if _, has := yamledit.PathOf(c.Config, start.By.Span); has {
+			return c.Output.Slug
+		}
+		slug = cmp.Or(slug, c.Output.Slug) // the value may stand in a base config
+	}
+	return slug
+}
+
+// otherProject returns the directory around a file that has a marker, such as `.git`, and no image of the workspace, or
+// "".
+func (p *proof) otherProject(name, marker string) string {
+	dir := p.set.Around(name, marker)
+	isIn := func(img *render.Image) bool { return relpath.IsWithin(img.Dir, dir) }
+	if dir == "." || slices.ContainsFunc(p.before.w.Images, isIn) {
+		return ""
+	}
+	return p.set.Shown(dir)
+}
+
 const unlisted = "by a path that is computed or absolute, or with the whole directory"
 
-// startsWith reports whether a source has one of some starts of paths in the bundle.
-func (p *proof) startsWith(name string, starts ...string) bool {
+// reader returns the first of some starts that the path of a file has, or nil.
+func (p *proof) reader(name string, starts ...bundle.PathStart) *bundle.PathStart {
 	target := p.set.Absolute(name)
-	return slices.ContainsFunc(starts, func(start string) bool {
-		dir, rest := path.Split(start)
-		return strings.HasPrefix(target, p.after.target(dir)+"/"+rest)
-	})
+	for i := range starts {
+		if dir, rest := path.Split(starts[i].Path); strings.HasPrefix(target, p.after.target(dir)+"/"+rest) {
+			return &starts[i]
+		}
+	}
+	return nil
 }
 
 // checkSparse counts each hidden definition and fragment as a reader of all that images can share.
@@ -112,6 +170,6 @@ func (p *proof) isBesideExcluded(name string) bool {
 	doc, err := p.set.Document(p.set.Place().Marker)
 	return err == nil && len(doc.Root.Get("images").Get("exclude").List()) > 0 &&
 		!slices.ContainsFunc(p.before.w.Images, func(img *render.Image) bool {
-			return img.Dir == "." || strings.HasPrefix(name, img.Dir+"/")
+			return img.Dir == "." && name != p.set.Place().Marker || strings.HasPrefix(name, img.Dir+"/")
 		})
 }

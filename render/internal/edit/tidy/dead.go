@@ -3,6 +3,7 @@ package tidy
 import (
 	"cmp"
 	"maps"
+	"path"
 	"slices"
 	"sync"
 
@@ -54,16 +55,40 @@ func (t *tidier) dropDead(edited []*cell) {
 			}
 		}
 	}
+	t.dropParams(edited)
+}
+
+// dropParams removes the spare params of edited cells that no cell needs, and no fragment without cells names.
+func (t *tidier) dropParams(edited []*cell) {
+	idle := map[*render.Image][]string{}
 	for _, c := range edited {
+		img := c.Cell.Image
+		if _, known := idle[img]; !known && len(t.spare[c]) > 0 {
+			idle[img] = idleNames(img)
+		}
 		for _, l := range layersOf([]*cell{c}) {
 			for _, name := range t.spare[c] {
-				if trees := (placement.Trees{}); t.section(l, nil, "params", name) != nil {
+				if trees := (placement.Trees{}); t.section(l, nil, "params", name) != nil && !slices.Contains(idle[img], name) {
 					t.put(l, trees, nil, "params", name)
 					t.Take(placement.Step{Trees: trees, Cells: l.Cells})
 				}
 			}
 		}
 	}
+}
+
+// idleNames returns the names in the fragments that no cell of an image has, such as those of a feature that is off.
+func idleNames(img *render.Image) (names []string) {
+	isIdle := map[string]bool{}
+	for _, f := range img.Fragments {
+		isIdle[path.Join(img.Dir, f.Path)] = !slices.ContainsFunc(img.Cells, f.Matches)
+	}
+	for _, doc := range img.Documents() {
+		if isIdle[doc.Span.File.Path] {
+			names = append(names, namesIn(doc)...)
+		}
+	}
+	return names
 }
 
 // needed returns a test for the overrides of a layer that plainly change a config. It saves a merge for each of them.

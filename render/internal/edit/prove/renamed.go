@@ -1,0 +1,129 @@
+package prove
+
+import (
+	"cmp"
+	"maps"
+	"path"
+	"regexp"
+	"slices"
+
+	"tailor/internal/diag"
+	"tailor/internal/relpath"
+	"tailor/internal/source"
+	"tailor/internal/template"
+	"tailor/internal/yamltree"
+	"tailor/render"
+	"tailor/render/bundle"
+)
+
+// checkMoved holds that each file which a renamed cell names is at its new path. The inputs do not show that for a
+// generated file, for one that `assets:` has too, or for one that a sparse checkout hides.
+func (p *proof) checkMoved(goal Goal, was, now *bundle.Config) {
+	if goal.Renames == nil {
+		return
+	}
+	names := slices.DeleteFunc(namedBy(now), func(name string) bool { // an image is built anew under its new name
+		return slices.ContainsFunc(now.Parents, func(c bundle.Parent) bool { return p.after.fromRoot(c.Packed) == name })
+	})
+	names = append(names, dependenciesOf(now)...)
+	isShown := func(name string) bool { return !p.hides(name) }
+	for _, old := range append(namedBy(was), slices.DeleteFunc(dependenciesOf(was), isShown)...) {
+		i := slices.IndexFunc(names, func(name string) bool { return name != old && goal.Renames("", old, name) })
+		if i >= 0 && (p.before.has(old) || p.hides(old)) && !p.after.has(names[i]) && isShown(names[i]) {
+			p.refuseUnmoved(now, old, names[i])
+		}
+	}
+}
+
+// refuseUnmoved refuses a rename after which a cell would look for a file at another path, which may be unknown.
+func (p *proof) refuseUnmoved(c *bundle.Config, old, name string) {
+	message, to := "would lose `"+p.set.Shown(old)+"`, which has the old name in its path", "to its new path"
+	if name != "" {
+		message, to = "would read `"+p.set.Shown(name)+"`, which does not exist", "there"
+	}
+	p.refuse(diag.New(bundle.CodeNoFile, source.NewPath(old).Whole(), "`"+c.Output.Slug+"` "+message,
+		"move `"+p.set.Shown(old)+"` "+to+" first: other programs may know it by its name"))
+}
+
+// noteBase mentions a base image that is not at its new path. That is no error: a base may come later.
+func (p *proof) noteBase(was string, c *bundle.Config) {
+	if now := c.Cell.ResolvedBase().Path; was != now && len(c.Parents) == 0 && p.before.has(was) && !p.after.has(now) {
+		p.note("left to fix: move the base %s to %s", p.set.Shown(was), p.set.Shown(now))
+	}
+}
+
+// noteLeftBehind mentions the files that the cells which go have read, and no cell of their image does now that it has
+// new ones. Such a file often has the old name in its path.
+func (p *proof) noteLeftBehind() {
+	fresh := p.after.filesOf(func(slug string) bool { return p.before.bySlug[cmp.Or(p.Goals[slug].Was, slug)] == nil })
+	if len(fresh) == 0 {
+		return
+	}
+	read := p.after.filesOf(func(string) bool { return true })
+	gone := p.before.filesOf(func(slug string) bool { return p.Gone[slug] && p.after.bySlug[slug] == nil })
+	for _, image := range slices.Sorted(maps.Keys(fresh)) {
+		var left []string
+		for _, name := range slices.Sorted(maps.Keys(gone[image])) {
+			if !read[image][name] && p.after.has(name) {
+				left = append(left, p.set.Shown(name))
+			}
+		}
+		if left != nil {
+			p.note("no new cell of %s reads %s; move what has an old name in its path", image, diag.First(3, left))
+		}
+	}
+}
+
+// noteOldNames mentions the files with a renamed value in their path that a script, or a fragment without cells, may
+// now look for under the new name.
+func (p *proof) noteOldNames() {
+	if p.Renamed.Value == "" {
+		return
+	}
+	word := regexp.MustCompile(`(^|[^[:alnum:]])` + regexp.QuoteMeta(p.Renamed.Value) + `($|[^[:alnum:]])`)
+	var once bundle.InputFilter
+	var images []*render.Image
+	for i := range p.after.Configs {
+		now := &p.after.Configs[i]
+		goal, img := p.Goals[now.Output.Slug], now.Cell.Image
+		if goal.Renames == nil {
+			continue
+		}
+		if !slices.Contains(images, img) {
+			images = append(images, img)
+			p.noteIdlePaths(img)
+		}
+		if was := p.before.bySlug[goal.Was]; was == nil || was.DataSum() == now.DataSum() {
+			continue // no script learns of the new name
+		}
+		once.Has(now, func(a *bundle.Asset) bool {
+			name := p.after.fromRoot(a.Path)
+			if own := relpath.Local(img.Dir, name); word.MatchString(own) && p.reader(name, p.after.Unlisted...) != nil {
+				p.noteUnmoved(name, path.Join(img.Dir, word.ReplaceAllString(own, "${1}"+p.NewName+"${2}")), "a script")
+			}
+			return false
+		})
+	}
+}
+
+// noteIdlePaths looks at the texts with the renamed axis in the fragments of an image that no cell has, such as those
+// of a feature that is off.
+func (p *proof) noteIdlePaths(img *render.Image) {
+	for _, f := range img.Fragments {
+		name := path.Join(img.Dir, f.Path)
+		doc, err := p.set.Document(name)
+		if err != nil || doc.Root == nil || slices.ContainsFunc(img.Cells, f.Matches) {
+			continue
+		}
+		doc.Root.Walk(func(n *yamltree.Node) {
+			with := func(value string) string { return path.Join(img.Dir, template.Replace(n.Value, p.Renamed.Axis, value)) }
+			p.noteUnmoved(with(p.Renamed.Value), with(p.NewName), p.set.Shown(name))
+		})
+	}
+}
+
+func (p *proof) noteUnmoved(old, name, reader string) {
+	if old != name && p.before.has(old) && !p.after.has(name) {
+		p.note("left to fix: %s may look for %s as %s now", reader, p.set.Shown(old), p.set.Shown(name))
+	}
+}
