@@ -98,8 +98,7 @@ func (f *filling) text(n *yamltree.Node) (string, bool) {
 		f.fail(malformed(n, *bad))
 		return "", false
 	}
-	var out strings.Builder
-	all := true
+	out, all := make([]byte, 0, 128), true // on the stack
 	for _, p := range parts {
 		text, ok := p.Text, true
 		switch {
@@ -118,12 +117,12 @@ func (f *filling) text(n *yamltree.Node) (string, bool) {
 				"make the params shorter, or use them less often"))
 			return "", false
 		}
-		out.WriteString(text)
+		out = append(out, text...)
 	}
 	if f.partial {
-		return f.pattern(n, out.String()), all
+		return f.pattern(n, string(out)), all
 	}
-	return out.String(), all
+	return string(out), all
 }
 
 // unfilled stands for the `${` of a name that is not filled in yet. No text has this byte, because it is not UTF-8.

@@ -108,7 +108,7 @@ func (s delivery) bring(ctx context.Context, want output.Want, r *Rendered) (err
 func (s *run) write(ctx context.Context, want output.Want) (*output.Changes, error) {
 	changes, faults, _ := output.CompareContext(ctx, want)
 	faults = append(faults, changes.Objections()...)
-	if ctx.Err() != nil || changes.Current() && !s.OK(faults...) {
+	if ctx.Err() != nil || len(faults) > 0 && changes.Current() && !s.OK(faults...) {
 		return nil, ctx.Err()
 	}
 	if len(faults) == 0 && changes.Idle() {
