@@ -80,7 +80,7 @@ func TestWithoutLinks(t *testing.T) {
 
 // TestOddNames holds that no file gets the attributes of another name, wherever the repository and its attributes are.
 func TestOddNames(t *testing.T) {
-	r := &repository{t, filepath.Join(t.TempDir(), "two\nlines")}
+	r := &repository{t, t.TempDir() + "/two\nlines"}
 	r.write("-- attributes --\na eol=crlf\n")
 	for _, name := range []string{"a", " a", "a\r", "a\nb"} {
 		if err := os.WriteFile(filepath.Join(r.dir, name), []byte("1\n"), 0o644); err != nil {

@@ -51,7 +51,8 @@ func TestUndoFails(t *testing.T) {
 	dir, set := prepare(t)
 	moved, left := filepath.Join(t.TempDir(), "moved"), len(set.Changes())
 	err := set.Commit(watched{t.Context(), func() error {
-		if left--; left > 0 {
+		left--
+		if left > 0 {
 			return nil
 		}
 		return errors.Join(os.Rename(dir, moved), os.WriteFile(dir, nil, 0o600), context.Canceled)
