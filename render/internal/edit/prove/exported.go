@@ -98,7 +98,7 @@ func (p *proof) checkStaleConfigs() {
 		for a := range c.Inputs() {
 			switch name := p.after.fromRoot(a.Path); {
 			case !isStale(a):
-			case slices.Contains(named, name) || slices.Contains(c.Named, a.Path):
+			case slices.Contains(named, name):
 				p.loseConfig(c, name)
 			default: // a pattern matches it
 				p.reach(c, name)
