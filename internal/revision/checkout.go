@@ -17,10 +17,14 @@ type Checkout struct {
 	tree *Tree
 	mu   sync.Mutex // guards work
 	work *WorkTree
+	omit func(name string) bool
 }
 
-// In returns the checkout of the revision in a working tree. With nil there are no ignored files.
-func (t *Tree) In(work *WorkTree) *Checkout { return &Checkout{tree: t, work: work} }
+// In returns the checkout of the revision in a working tree, without the ignored files that omit accepts. If work is
+// nil, there are none.
+func (t *Tree) In(work *WorkTree, omit func(name string) bool) *Checkout {
+	return &Checkout{tree: t, work: work, omit: omit}
+}
 
 // Lstat implements [view.View].
 func (c *Checkout) Lstat(name string) (fs.FileInfo, error) { return c.viewOf(name).Lstat(name) }
@@ -42,7 +46,7 @@ func (c *Checkout) ReadDir(name string) ([]fs.DirEntry, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, e := range onDisk {
-		if file := filepath.Join(name, e.Name()); c.lacks(file) && c.work.Ignores(file) {
+		if file := filepath.Join(name, e.Name()); c.lacks(file) && !c.omit(file) && c.work.Ignores(file) {
 			entries = append(entries, e)
 		}
 	}
@@ -76,7 +80,7 @@ func (c *Checkout) viewOf(name string) view.View {
 
 // stays reports whether a file is there only because git ignores it, or a file in it.
 func (c *Checkout) stays(name string) bool {
-	if c.work == nil || !c.lacks(name) {
+	if c.work == nil || !c.lacks(name) || c.omit(name) {
 		return false
 	}
 	if _, err := (view.Disk{}).Lstat(name); err != nil {

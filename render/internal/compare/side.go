@@ -73,9 +73,9 @@ func (d *Side) load(ctx context.Context, now *checkout) error {
 	case d.tree == nil:
 		return d.render(ctx, nil, nil)
 	}
-	files := d.tree.In(nil)
+	files := d.tree.In(nil, nil)
 	if now != nil {
-		files, d.tree.KeepLineEnds = d.tree.In(now.tree), true
+		files, d.tree.KeepLineEnds = task.CheckedOut(now.w, now.tree, d.tree), true
 	}
 	err := d.render(ctx, files, files)
 	if failure := d.tree.Err(); failure != nil {

@@ -99,3 +99,15 @@ func HiddenIn(ctx context.Context, w *render.Workspace) func(string) bool {
 		return hidden[name]
 	}
 }
+
+// CheckedOut returns a revision in the working tree of a workspace. An ignored image that the workspace leaves out is
+// no image of the revision either: no commit has had it.
+func CheckedOut(w *render.Workspace, now *revision.WorkTree, tree *revision.Tree) *revision.Checkout {
+	isMember := map[string]bool{}
+	for _, img := range w.Images {
+		isMember[render.WithoutLinks(filepath.Join(w.Dir(), img.Path))] = true
+	}
+	return tree.In(now, func(name string) bool {
+		return filepath.Base(name) == layout.Image && !isMember[render.WithoutLinks(name)]
+	})
+}
