@@ -45,7 +45,10 @@ func (r *run) dropMisfits(ctx context.Context) error {
 
 // misfit returns a place in a fragment of the first error that depends on other layers, or the zero Span.
 func misfit(faults []diag.Diagnostic) source.Span {
-	codes := []diag.Code{directives.CodeConflict, directives.CodeAnchor, directives.CodeItemPosition}
+	codes := []diag.Code{
+		directives.CodeConflict, directives.CodeAnchor, directives.CodeItemPosition,
+		directives.CodeDirectiveValue, // of a `$sort` that now meets a map
+	}
 	for _, d := range faults {
 		for _, l := range d.Labels {
 			if slices.Contains(codes, d.Code) && !l.Span.IsZero() && layout.IsFragment(l.Span.File.Path) {
