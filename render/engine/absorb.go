@@ -7,6 +7,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"tailor/internal/diag"
@@ -108,6 +109,7 @@ func (s absorbing) withExport(
 	}
 	defer w.Close()
 	plan, o := w.Plan(render.Selection{}), exportOptions(w, s.OutputDir)
+	s.addSkipped(plan)
 	s.keepExported(w, plan)
 	want := output.Want{
 		Dir: o.OutputDir, Command: "export", Full: true, Spared: plan.Skipped, Hidden: task.HiddenIn(ctx, w),
@@ -125,6 +127,29 @@ func (s absorbing) withExport(
 	}
 	defer want.Close()
 	return do(w, want)
+}
+
+// addSkipped adds the skipped cells whose configs are named to a plan, as an export does with those that it names.
+func (s absorbing) addSkipped(plan *render.Plan) {
+	isNamed := map[string]bool{}
+	for _, arg := range s.Files {
+		isNamed[filepath.Base(arg.Value)] = true
+	}
+	isWanted := func(o render.Output) bool { return isNamed[o.File] && plan.Skipped(o.Slug) }
+	for _, img := range plan.Workspace().Images {
+		cells := slices.Clone(plan.AllCells(img))
+		if img.Skip && len(isNamed) > 0 {
+			all, _ := plan.Workspace().RenderAll(img) // its errors stop no other config
+			for _, r := range all {
+				cells = append(cells, r.Cell)
+			}
+		}
+		for _, c := range slices.Compact(cells) {
+			if slices.ContainsFunc(c.Outputs, isWanted) {
+				plan.Cells = append(plan.Cells, c)
+			}
+		}
+	}
 }
 
 // savedMeanwhile reports configs that are no longer as they were read.

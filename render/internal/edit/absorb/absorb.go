@@ -55,6 +55,7 @@ type config struct {
 	comments yamledit.Comments
 	image    string
 	cell     matrix.Cell
+	was      *render.Rendering // the deleted config that a new one renames, or nil
 }
 
 func (f File) fault(code diag.Code, message, help string) *diag.Diagnostic {
@@ -197,6 +198,7 @@ func (r *run) finish(ctx context.Context) error {
 	if err := r.reopen(ctx, err); err != nil {
 		return err
 	}
+	r.noteSetups()
 	r.describe(placed)
 	r.keepPrivate(placed)
 	return r.prove(ctx, prove.Intent{Goals: r.goals()})

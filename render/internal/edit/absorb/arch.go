@@ -1,6 +1,7 @@
 package absorb
 
 import (
+	"cmp"
 	"context"
 	"path/filepath"
 	"slices"
@@ -21,8 +22,11 @@ import (
 func (r *run) makeRoomForArch(ctx context.Context, c *config) error {
 	arch, _ := importer.Arch(".", layout.Stem(filepath.Base(c.Path)))
 	g, err := r.guess(c)
-	if i := slices.IndexFunc(r.now.configs,
-		func(o render.Rendering) bool { return o.Cell.Image.Name == c.Images[0] }); err != nil {
+	if err != nil {
+		i := slices.IndexFunc(r.now.configs, func(o render.Rendering) bool { return o.Cell.Image.Name == c.Images[0] })
+		if i < 0 { // a new axis has broken the image
+			return cmp.Or(r.now.err, err)
+		}
 		g.like = r.now.configs[i]
 	}
 	img := g.like.Cell.Image

@@ -27,18 +27,21 @@ func open(ctx context.Context, set *changeset.Set) (*state, error) {
 	if err != nil {
 		return nil, err
 	}
-	faults := w.Report().All()
-	for i := 0; i < len(faults) && len(set.Changes()) > 0; i++ {
-		faults[i].Notes = append(faults[i].Notes, prove.Unwritten)
+	faults := func() []diag.Diagnostic {
+		all := w.Report().All()
+		for i := 0; i < len(all) && len(set.Changes()) > 0; i++ {
+			all[i].Notes = append(slices.Clip(all[i].Notes), prove.Unwritten)
+		}
+		return all
 	}
-	if err := diag.Join(faults); err != nil {
+	if err := diag.Join(faults()); err != nil {
 		w.Close()
 		return nil, err
 	}
 	s := &state{w: w, bySlug: map[string]render.Rendering{}, byPath: map[string]render.Rendering{}}
 	plan := w.Plan(render.Selection{})
 	s.add(plan)
-	s.faults = w.Report().All()
+	s.faults = faults()
 	s.err = diag.Join(s.faults)
 	plan.Cells = prove.Skipped(plan)
 	s.add(plan)

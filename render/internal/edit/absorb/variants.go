@@ -4,10 +4,13 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 
 	"tailor/internal/diag"
 	"tailor/internal/layout"
+	"tailor/internal/yamledit"
+	"tailor/internal/yamltree"
 	"tailor/matrix"
 	"tailor/render"
 	"tailor/render/internal/edit/axes"
@@ -108,6 +111,9 @@ func (r *run) add(ctx context.Context, c *config) error {
 		r.doomed = slices.DeleteFunc(r.doomed, func(d *config) bool { return matrix.Stem(d.image, d.cell) == name })
 	}
 	r.fresh[name] = true
+	if g.renames {
+		c.was = &g.like
+	}
 	return r.bind(ctx, c, g.like.Cell.Values)
 }
 
@@ -151,5 +157,23 @@ func (r *run) noteBase(c *config, like render.Rendering) {
 		r.say(c, "check that its `base:` is one for %s", arch)
 	} else if like.Base != nil && !like.Base.Span.IsZero() && layout.IsFragment(like.Base.Span.File.Path) {
 		r.say(c, "its `base:` follows that of %s", like.Output.File)
+	}
+}
+
+// noteSetups says where a renamed config is built from other things than under its old name.
+func (r *run) noteSetups() {
+	for _, slug := range slices.Sorted(maps.Keys(r.wanted)) {
+		c, now := r.wanted[slug], r.now.bySlug[slug]
+		if c.was == nil {
+			continue
+		}
+		tell := func(section string, was, now *yamltree.Node) {
+			if !yamltree.Equal(was, now) {
+				r.say(c, "its `%s:` is now %s", section, yamledit.Flow(cmp.Or(now, yamledit.String("none"))))
+			}
+		}
+		tell("base", c.was.Base, now.Base)
+		tell("rpmSources", c.was.RPMSources, now.RPMSources)
+		tell("extraDependencies", c.was.ExtraDependencies, now.ExtraDependencies)
 	}
 }

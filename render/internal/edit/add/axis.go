@@ -97,5 +97,5 @@ func slugChange(before, now []string) string {
 	case len(fresh) > 0:
 		return "existing slugs stay the same; new slugs: " + diag.First(1, fresh)
 	}
-	return "slugs stay the same: `selectors:` excludes the new cells"
+	return "slugs stay the same: `selectors:` or `skip` leaves out the new cells"
 }

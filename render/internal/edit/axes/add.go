@@ -7,6 +7,7 @@ import (
 
 	"tailor/directives"
 	"tailor/fragments"
+	"tailor/internal/template"
 	"tailor/internal/yamledit"
 	"tailor/internal/yamltree"
 	"tailor/matrix"
@@ -81,7 +82,7 @@ func (e Editor) inherit(m matrix.Matrix, a Addition) error {
 		if err != nil {
 			return err
 		}
-		if !strings.Contains(doc.File.Text, directives.KeyForce) {
+		if !strings.Contains(doc.File.Text, directives.KeyForce) && !e.changesBuild(doc.Root) {
 			left = append(left, sectionsOf(doc.Root)...)
 		} else if err := e.keepOut(m, f, a); err != nil {
 			return err
@@ -104,8 +105,28 @@ func (e Editor) inherit(m matrix.Matrix, a Addition) error {
 	return nil
 }
 
+// changesBuild reports whether a fragment changes how its cells are built in a way that their configs do not tell.
+func (e Editor) changesBuild(fragment *yamltree.Node) bool {
+	var used []string
+	for _, doc := range e.Image.Documents() {
+		yamledit.With(doc, yamledit.Keys("config"), nil).Walk(func(n *yamltree.Node) {
+			used = append(used, template.Names(n.Value)...)
+		})
+	}
+	hasOptions := func(output *yamltree.Node) bool { return len(output.Entries) > 1 }
+	return slices.ContainsFunc(sectionsOf(fragment), func(at yamltree.Path) bool {
+		switch at[0].Key {
+		case "params":
+			return slices.Contains(used, at[1].Key)
+		case "outputs": // a config tells its format
+			return slices.ContainsFunc(directives.Body(fragment.At(at)).List(), hasOptions)
+		}
+		return at[0].Key != "config"
+	})
+}
+
 // keepOut adds the new values of a cell after the `!` of a fragment that leaves out its twin. That is for a fragment
-// with `$force`, which the cell could not take back.
+// that the cell could not take back: one with `$force`, or with what no config tells.
 func (e Editor) keepOut(m matrix.Matrix, f *fragments.Fragment, a Addition) error {
 	pins := mapped(pinsOf(f), func(pin matrix.Axis) matrix.Axis {
 		value, _ := a.Cell.Value(pin.Name)

@@ -28,6 +28,7 @@ func (p *proof) checkCells() error {
 			p.refuseCell(p.after, now, "change")
 		case was == nil:
 			p.checkNewInputs(now)
+			p.noteSkipped(goal, now)
 		case p.before.skipped[was.Cell] != p.after.skipped[now.Cell]:
 			p.refuseCell(p.after, now, "change the `skip` of")
 		case was.Digest != now.Digest:
@@ -49,6 +50,13 @@ func (p *proof) checkCells() error {
 		p.note("through %s this also changes %s", name, strings.Join(slices.Compact(p.reached[name]), ", "))
 	}
 	return p.refused()
+}
+
+// noteSkipped mentions a new config whose cell is skipped.
+func (p *proof) noteSkipped(goal Goal, c *bundle.Config) {
+	if goal.Config != nil && p.after.skipped[c.Cell] {
+		p.note("`skip` leaves out %s, so only a command that names it writes it", c.Output.Slug)
+	}
 }
 
 // fits reports whether a cell has the wanted data, and is built as before. was is nil for a new cell.

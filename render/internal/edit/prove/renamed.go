@@ -7,7 +7,9 @@ import (
 	"regexp"
 	"slices"
 
+	"tailor/directives"
 	"tailor/internal/diag"
+	"tailor/internal/ic"
 	"tailor/internal/relpath"
 	"tailor/internal/source"
 	"tailor/internal/template"
@@ -115,11 +117,25 @@ func (p *proof) noteIdlePaths(img *render.Image) {
 		if err != nil || doc.Root == nil || slices.ContainsFunc(img.Cells, f.Matches) {
 			continue
 		}
-		doc.Root.Walk(func(n *yamltree.Node) {
+		eachPossiblePath(doc.Root, func(n *yamltree.Node) {
 			with := func(value string) string { return path.Join(img.Dir, template.Replace(n.Value, p.Renamed.Axis, value)) }
 			p.noteUnmoved(with(p.Renamed.Value), with(p.NewName), p.set.Shown(name))
 		})
 	}
+}
+
+// eachPossiblePath visits the values of a fragment, as it is written, that may name a file.
+func eachPossiblePath(fragment *yamltree.Node, visit func(*yamltree.Node)) {
+	walk := func(n *yamltree.Node, keys ...string) {
+		for _, e := range n.Entries {
+			if slices.Contains(keys, e.Key.Name) {
+				e.Value.Walk(visit)
+			}
+		}
+	}
+	walk(fragment, "base", "rpmSources", "extraDependencies")
+	fragment.Walk(func(n *yamltree.Node) { walk(n, directives.KeyInclude, directives.KeyText, directives.KeyUse) })
+	ic.EachPath(fragment.Get("config"), func(n, _ *yamltree.Node, _ ic.Use) { visit(n) })
 }
 
 func (p *proof) noteUnmoved(old, name, reader string) {
