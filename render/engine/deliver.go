@@ -63,8 +63,7 @@ func (s delivery) deliver(
 	ctx context.Context, w *render.Workspace, plan *render.Plan, o bundle.Options,
 ) (*Rendered, error) {
 	o.Trees, o.Brief = !s.Brief, s.Brief
-	const fewestPacked = 8192 // below that, the memory is not worth the time
-	o.Packed = s.Brief && plan.Count() >= fewestPacked && s.command == "render" && s.Mode != InMemory && s.Mode != Piped
+	o.Packed = s.Brief && s.command == "render" && s.Mode != InMemory && s.Mode != Piped
 	plan.Lean = o.Packed
 	b, err := s.collectAndLint(ctx, w, plan, o)
 	if b == nil {

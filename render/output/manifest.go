@@ -158,7 +158,7 @@ func (m *matcher) Write(p []byte) (int, error) {
 }
 
 // json returns the entry of a file. In a pending manifest, one that will be replaced or removed has both hashes. Other
-// entries are the same in the final manifest, and are kept for it.
+// entries are the same in the final manifest, and are kept for it, packed unless p is nil.
 func (ch *Change) json(room []byte, pending bool, p *packed.Packer) []byte {
 	if ch.line != (packed.Text{}) {
 		return ch.line.In(room)
@@ -172,7 +172,7 @@ func (ch *Change) json(room []byte, pending bool, p *packed.Packer) []byte {
 		return e.JSON()
 	}
 	line := e.JSON()
-	if ch.line = packed.Plain(line); ch.config != nil && ch.config.Text == nil { // the bundle is packed
+	if ch.line = packed.Plain(line); p != nil {
 		ch.line = p.Pack(line)
 	}
 	return line
@@ -181,12 +181,15 @@ func (ch *Change) json(room []byte, pending bool, p *packed.Packer) []byte {
 // lines returns the entries of files as JSON, until ctx ends. It makes a batch at a time, on all processors.
 func lines(ctx context.Context, files []*Change, pending bool) iter.Seq[[]byte] {
 	const size = 512
+	const fewestPacked = 8192 // below that, the memory is not worth the time
 	return func(yield func([]byte) bool) {
-		texts, packers := make([][]byte, min(size, len(files))),
-			slices.Repeat([]packed.Packer{{End: ','}}, runtime.GOMAXPROCS(0))
+		texts, packers := make([][]byte, min(size, len(files))), make([]*packed.Packer, runtime.GOMAXPROCS(0))
+		for i := 0; i < len(packers) && len(files) >= fewestPacked; i++ {
+			packers[i] = &packed.Packer{End: ','}
+		}
 		for batch := range slices.Chunk(files, size) {
 			work.Parallel(len(batch), len(packers),
-				func(worker, i int) { texts[i] = batch[i].json(texts[i], pending, &packers[worker]) })
+				func(worker, i int) { texts[i] = batch[i].json(texts[i], pending, packers[worker]) })
 			if ctx.Err() != nil || slices.ContainsFunc(texts[:len(batch)], func(text []byte) bool { return !yield(text) }) {
 				return
 			}
