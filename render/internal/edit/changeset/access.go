@@ -72,7 +72,8 @@ func (c Change) giveAccess(root *os.Root, staged string) error {
 	if c.Before == nil {
 		mode &^= c.withheld
 	}
-	if mode = own(root, staged, cmp.Or(c.Owner, c.private), mode); mode == info.Mode() {
+	there, _ := root.Stat(c.Path) // for a journal of 6cd41a3, which has no owners
+	if mode = own(root, staged, cmp.Or(c.Owner, view.OwnerOf(there), c.private), mode); mode == info.Mode() {
 		return nil // not every file system can change modes
 	}
 	return root.Chmod(staged, mode)

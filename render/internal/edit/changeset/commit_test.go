@@ -10,6 +10,7 @@ import (
 
 	"tailor/internal/diag"
 	"tailor/internal/view"
+	"tailor/render"
 	"tailor/render/internal/edit/changeset"
 )
 
@@ -90,6 +91,28 @@ func TestRecoveredOwner(t *testing.T) {
 	}
 	release()
 	if info, err := os.Stat(name); err != nil || *view.OwnerOf(info) != want || info.Mode() != 0o640 {
+		t.Error(info, err)
+	}
+}
+
+// TestJournalWithoutOwners takes back a change by a journal of 6cd41a3. The file keeps the owner that it has.
+func TestJournalWithoutOwners(t *testing.T) {
+	t.Parallel()
+	const journal = `[{"path": "a", "before": "eA==", "after": ""}, {"path": "b", "before": null, "after": ""}]`
+	dir, want := t.TempDir(), view.Owner{User: 1234, Group: 5678}
+	name := filepath.Join(dir, "a")
+	if errors.Join(os.WriteFile(name, nil, 0o600), os.Chown(name, want.User, want.Group)) != nil {
+		t.Skip("only root can give a file away")
+	}
+	if err := os.WriteFile(filepath.Join(dir, changeset.Journal), []byte(journal), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	release, err := changeset.New(render.Place{Dir: dir}).Begin(t.Context(), func(string) {})
+	if err != nil {
+		t.Fatal(err)
+	}
+	release()
+	if info, err := os.Stat(name); err != nil || *view.OwnerOf(info) != want || info.Size() != 1 {
 		t.Error(info, err)
 	}
 }
