@@ -82,7 +82,7 @@ func (e Editor) inherit(m matrix.Matrix, a Addition) error {
 		if err != nil {
 			return err
 		}
-		if !strings.Contains(doc.File.Text, directives.KeyForce) && !e.changesBuild(doc.Root) {
+		if !strings.Contains(doc.File.Text, directives.KeyForce) && !e.changesBuild(doc) {
 			left = append(left, sectionsOf(doc.Root)...)
 		} else if err := e.keepOut(m, f, a); err != nil {
 			return err
@@ -106,23 +106,36 @@ func (e Editor) inherit(m matrix.Matrix, a Addition) error {
 }
 
 // changesBuild reports whether a fragment changes how its cells are built in a way that their configs do not tell.
-func (e Editor) changesBuild(fragment *yamltree.Node) bool {
+func (e Editor) changesBuild(fragment *yamledit.Document) bool {
 	var used []string
+	forms := []*yamltree.Node{fragment.Root} // as it is written, and with its includes in place
 	for _, doc := range e.Image.Documents() {
+		if doc.Span.File.Path == fragment.File.Path {
+			forms = append(forms, doc)
+		}
 		yamledit.With(doc, yamledit.Keys("config"), nil).Walk(func(n *yamltree.Node) {
 			used = append(used, template.Names(n.Value)...)
 		})
 	}
-	hasOptions := func(output *yamltree.Node) bool { return len(output.Entries) > 1 }
-	return slices.ContainsFunc(sectionsOf(fragment), func(at yamltree.Path) bool {
-		switch at[0].Key {
-		case "params":
-			return slices.Contains(used, at[1].Key)
-		case "outputs": // a config tells its format
-			return slices.ContainsFunc(directives.Body(fragment.At(at)).List(), hasOptions)
-		}
-		return at[0].Key != "config"
+	return slices.ContainsFunc(forms, func(root *yamltree.Node) bool {
+		return slices.ContainsFunc(root.Keys(), func(section string) bool {
+			switch section {
+			case "params":
+				return hasKey(root.Get(section), func(key string) bool { return slices.Contains(used, key) })
+			case "outputs": // a config tells its format
+				return hasKey(root.Get(section), func(key string) bool { return key != "format" })
+			}
+			return section != "config"
+		})
 	})
+}
+
+// hasKey reports whether is accepts a key anywhere in a value, other than the name of a directive.
+func hasKey(value *yamltree.Node, is func(string) bool) (found bool) {
+	value.Walk(func(n *yamltree.Node) {
+		found = found || !directives.IsDirective(n) && slices.ContainsFunc(n.Keys(), is)
+	})
+	return found
 }
 
 // keepOut adds the new values of a cell after the `!` of a fragment that leaves out its twin. That is for a fragment

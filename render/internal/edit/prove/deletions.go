@@ -46,15 +46,15 @@ func (p *proof) deleteUnused(ctx context.Context) (err error) {
 // reasonToKeep returns why a file that nothing includes stays, or "".
 func (p *proof) reasonToKeep(name string, readers, kept, ignored map[string]bool) string {
 	text, _ := p.set.Read(name) // the workspace has read it
-	switch own := p.set.Absolute(name); {
+	switch own, unseen := p.set.Absolute(name), p.unseenReader(name); {
 	case readers[own]:
 		return "an image has it as an input"
 	case own != render.WithoutLinks(own):
 		return "it is a link"
 	case len(p.after.renderErrors) > 0:
 		return "a cell with errors may read it"
-	case p.unseenReader(name) != "":
-		return p.unseenReader(name)
+	case unseen != "":
+		return unseen
 	case len(p.lostComments(name, text, kept)) > 0:
 		return "it has comments"
 	case ignored[name]:
