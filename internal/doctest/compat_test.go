@@ -1,6 +1,7 @@
 package doctest_test
 
 import (
+	"encoding/base64"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -20,7 +21,7 @@ import (
 // The tests of this file hold the promises of docs/compatibility.md. They only read testdata/compat, also with -update.
 
 // releases are the archives there, the latest last.
-var releases = []string{"edc4a4f", "da2dd33", "6cd41a3"}
+var releases = []string{"edc4a4f", "da2dd33", "6cd41a3", "c01ae38"}
 
 // contradicted are the JSON fields that a later release changed. Each has an upgrade note.
 var contradicted = map[string][]string{
@@ -38,7 +39,14 @@ func frozen(t *testing.T, name string) map[string]string {
 	t.Helper()
 	files := map[string]string{}
 	for _, f := range txtar.Parse([]byte(readPage(t, "testdata/compat/"+name+".txtar"))).Files {
-		files[f.Name] = string(f.Data)
+		name, isBinary := strings.CutSuffix(f.Name, ".base64")
+		if files[name] = string(f.Data); isBinary {
+			data, err := base64.StdEncoding.DecodeString(files[name])
+			if err != nil {
+				t.Fatal(err)
+			}
+			files[name] = string(data)
+		}
 	}
 	return files
 }
@@ -71,10 +79,17 @@ func (r release) run(code int, command string) string {
 	return string(out)
 }
 
-// outputs returns the names of the files that the release wrote.
+// isBefore reports whether the release is older than another one.
+func (r release) isBefore(other string) bool {
+	return slices.Index(releases, r.name) < slices.Index(releases, other)
+}
+
+// outputs returns the names of the files that the release wrote. It leaves out the record of the export, whose bytes
+// depend on the version of Go.
 func (r release) outputs() []string {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(r.files)), func(name string) bool {
-		return !strings.HasPrefix(name, "workspace/out/") && !strings.HasPrefix(name, "workspace/configs/")
+		return !strings.HasPrefix(name, "workspace/out/") && !strings.HasPrefix(name, "workspace/configs/") ||
+			strings.Contains(name, "/.tailor-record/")
 	})
 }
 
@@ -104,7 +119,7 @@ func TestCompatDirectories(t *testing.T) {
 		r.run(3, "tailor render --check")
 		r.run(0, "tailor render --strict && tailor export --strict")
 		r.run(0, "grep tty7 out/hub/hub_pro_arm64_cosi.yaml && test ! -e out/rescue && mv out configs ..")
-		r.run(0, "tailor render && tailor export && diff -r out ../out && diff -r configs ../configs")
+		r.run(0, "tailor render && tailor export && diff -r out ../out && diff -r -x .tailor-record configs ../configs")
 	})
 }
 
@@ -112,13 +127,28 @@ func TestCompatDirectories(t *testing.T) {
 func TestCompatEdits(t *testing.T) {
 	t.Parallel()
 	eachRelease(t, func(r release) {
-		if slices.Index(releases, r.name) < slices.Index(releases, "6cd41a3") {
+		if r.isBefore("6cd41a3") {
 			return
 		}
 		r.run(3, "cd ../edited && tailor export --check")
 		r.run(0, "cd ../edited && tailor absorb && tailor export --check && grep -r edited hub/by-*")
 		r.run(1, "diff -r hub ../killed/hub")
-		r.run(0, "rm -r out && (cd ../killed && tailor absorb) && diff -r . ../killed")
+		r.run(0, "rm -r out && (cd ../killed && tailor absorb) && diff -r -x .tailor-record . ../killed")
+	})
+}
+
+// TestCompatRecord changes the sources of a config that was edited too. Outside git, only the record of the export
+// tells who changed which value.
+func TestCompatRecord(t *testing.T) {
+	t.Parallel()
+	eachRelease(t, func(r release) {
+		if r.isBefore("c01ae38") {
+			return
+		}
+		r.run(0, "echo 'params: { console: tty7 }' >../edited/hub/by-arch/arm64.yaml && cp -R ../edited ../lost")
+		r.run(2, "cd ../lost && rm -r configs/.tailor-record && tailor absorb")
+		r.run(0, "cd ../edited && tailor absorb && tailor export && grep -r edited hub/by-*")
+		r.run(0, "grep -q tty7 ../edited/configs/hub_pro_arm64_cosi.yaml")
 	})
 }
 
