@@ -35,6 +35,9 @@ func (n *Names) uses(value *yamltree.Node, listed map[*yamltree.Node]int) []Use 
 	if value == nil || value.Kind != yamltree.Scalar || listed[value] == maxListed {
 		return nil
 	}
+	if value.Span.IsCommandLine() { // it is literal text
+		return nil
+	}
 	listed[value]++
 	var given *yamltree.Node
 	if value.Via != nil {

@@ -33,7 +33,8 @@ const (
 	CodeExportImage        diag.Code = "T0216" // a name in `export.images` that no image has
 	CodeCheckPattern       diag.Code = "T0218" // a malformed pattern or regular expression in `checks`
 	CodeSameFile           diag.Code = "T0219" // two configs with the same path
-	CodeBadFileName        diag.Code = "T0220" // a `fileName` that no file can have
+	CodeBadFileName        diag.Code = "T0220" // a `fileName` or `imageName` that no file can have
+	CodeSameImage          diag.Code = "T0234" // two built images with the same name
 	CodeSelectorsAlone     diag.Code = "T0308" // `selectors` without `matrix`
 	CodeNoCells            diag.Code = "T0309" // a matrix without a cell that the selectors keep
 	CodeNoSuchCell         diag.Code = "T0333" // warning: a fragment that applies to no cell
@@ -54,6 +55,7 @@ const (
 	CodeKeptForce          diag.Code = "T0443" // warning: a `$set`, `$replace` or `$unset` at or around a forced value
 	CodeParamShadowsAxis   diag.Code = "T0508" // a param with the name of an axis
 	CodeUnusedParam        diag.Code = "T0509" // warning: a param that nothing uses
+	CodeOverride           diag.Code = "T0510" // a `--set` that overrides no param
 	CodeUnknownName        diag.Code = "T0601" // a name on the command line that is neither an image nor a cell
 	CodeEmptySelection     diag.Code = "T0605" // a selection without a cell
 	CodeNotTaken           diag.Code = "T0632" // a new image that the workspace would leave out

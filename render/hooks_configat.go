@@ -46,11 +46,10 @@ func (i *Image) mayMake(name string) bool {
 // RenderAll renders all cells of an image, whether they are selected or not, and reports nothing. It leaves out cells
 // with errors, and then complete is false.
 func (w *Workspace) RenderAll(img *Image) (all []Rendering, complete bool) {
-	var cells []*Cell
-	if img.broken || !w.withoutReporting(func() { cells = w.Evaluate(img) }) {
+	cells, complete := w.evaluateSilently(img)
+	if !complete {
 		return nil, false
 	}
-	complete = true
 	m := img.renderer()
 	for _, c := range cells {
 		if more := c.render(m); hasError(c.found) {

@@ -45,6 +45,7 @@ func (w *Workspace) Plan(s Selection) *Plan {
 			plan.add(img, p)
 		}
 	}
+	w.checkOverrides(p.report)
 	if w.report.Errors() == 0 {
 		w.unknownSlugs(p)
 	}
@@ -98,8 +99,7 @@ func (plan *Plan) Skipped(slug string) bool {
 	}
 	if img.Skip && plan.skipped[img] == nil {
 		plan.skipped[img] = slugSet{}.with(&Cell{Image: img}) // it may have any slug of the image
-		var cells []*Cell
-		if plan.w.withoutReporting(func() { cells = plan.w.Evaluate(img) }) && !img.broken {
+		if cells, ok := plan.w.evaluateSilently(img); ok {
 			plan.skipped[img] = slugSet{}.with(cells...)
 		}
 	}

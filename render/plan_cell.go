@@ -27,6 +27,8 @@ type Cell struct {
 
 	faults // of merged values
 
+	overrides []*directives.Layer // of `--set`, after all other layers
+
 	setup     *yamltree.Node // the merged sections other than config
 	base      *yamltree.Node // with names filled in; nil without a base
 	outputs   *yamltree.Node // with names filled in; nil for the default output
@@ -41,6 +43,8 @@ type Output struct {
 	Slug string
 	// File is the file name of the config.
 	File string
+	// ImageName is `imageName` with its names filled in, or "". See [Output.ImageFile].
+	ImageName string
 }
 
 // Path returns the path of the config of an output, relative to an output directory that mirrors the workspace.
@@ -60,6 +64,9 @@ func (c *Cell) Reason(n *yamltree.Node) string {
 	if n == nil {
 		return ""
 	}
+	if n.Span.IsCommandLine() {
+		return overrideReason
+	}
 	file := n.Root()
 	for _, l := range c.Layers {
 		if l.file == file {
@@ -76,6 +83,9 @@ func (c *Cell) evaluate(m *directives.Merger) {
 	for _, name := range sections {
 		c.checkKind(c.setup, name)
 	}
+	if len(c.found) == 0 {
+		c.applyOverrides(m)
+	}
 	if len(c.found) > 0 {
 		return
 	}
@@ -89,6 +99,7 @@ func (c *Cell) evaluate(m *directives.Merger) {
 		if o.File = c.fileName(o); strings.HasPrefix(o.File, o.Slug) {
 			o.Slug = o.File[:len(o.Slug)] // one text in memory
 		}
+		o.ImageName = c.imageName(o)
 		c.Outputs = append(c.Outputs, o)
 	}
 	c.bind()
@@ -114,6 +125,9 @@ func (c *Cell) appendLayers(out []*directives.Layer, which int) []*directives.La
 	}
 	for _, l := range c.Layers {
 		out = append(out, &l.parts[which].Layer)
+	}
+	if which == setup {
+		out = append(out, c.overrides...)
 	}
 	return out
 }

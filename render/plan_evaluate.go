@@ -12,6 +12,15 @@ import (
 // report of the workspace. A cell with faults may have no outputs.
 func (w *Workspace) Evaluate(img *Image) []*Cell { return w.evaluate(img, img.expand()) }
 
+// evaluateSilently is Evaluate for an image that may not be selected. If a document of the image has an error, it
+// returns false and reports nothing.
+func (w *Workspace) evaluateSilently(img *Image) (cells []*Cell, ok bool) {
+	if img.broken || !w.withoutReporting(func() { cells = w.Evaluate(img) }) || img.badLayers {
+		return nil, false
+	}
+	return cells, true
+}
+
 // evaluate is Evaluate for some cells.
 func (w *Workspace) evaluate(img *Image, cells []matrix.Cell) []*Cell {
 	w.loadLayers(img)

@@ -19,10 +19,8 @@ func (c *Cell) fileName(o Output) string {
 	if n.IsNull() {
 		return o.Slug + extension
 	}
-	names := c.names(o.Slug, nil)
-	names.Builtins = append(names.Builtins, directives.Name{Name: "format", Text: o.Format})
 	before := len(c.found)
-	filled := c.fill(n, "fileName", names).Value
+	filled := c.fill(n, "fileName", c.OutputNames(o)).Value
 	name := strings.TrimSuffix(filled, extension)
 	if !strings.HasSuffix(filled, ".yml") {
 		name += extension
@@ -31,6 +29,13 @@ func (c *Cell) fileName(o Output) string {
 		c.fail(CodeBadFileName, n, "the name of a config cannot "+cannot, help)
 	}
 	return name
+}
+
+// OutputNames returns the values of `${name}` for an output of the cell: those of its config, and `format`.
+func (c *Cell) OutputNames(o Output) *directives.Names {
+	names := c.names(o.Slug, nil)
+	names.Builtins = append(names.Builtins, directives.Name{Name: "format", Text: o.Format})
+	return names
 }
 
 // fileName returns the template for the names of the configs, or nil.
@@ -77,8 +82,10 @@ func (plan *Plan) allOutputs(yield func(Rendering) bool) {
 }
 
 // CheckFiles reports configs with the same path, the first two for each `fileName`. It looks at all cells of the
-// selected images. flat is true if the configs of all images go into one directory.
+// selected images. flat is true if the configs of all images go into one directory. It also reports built images
+// with the same name.
 func (plan *Plan) CheckFiles(flat bool) {
+	plan.w.checkImageNames()
 	first := map[string]Rendering{}
 	reported := map[*yamltree.Node]bool{}
 	for r := range plan.allOutputs {

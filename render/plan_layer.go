@@ -67,7 +67,7 @@ var (
 		names: slices.Concat([]string{"skip"}, sections, []string{"signing"}),
 		moved: map[string]string{
 			"name": "image.yaml", "matrix": "image.yaml", "selectors": "image.yaml", "features": "image.yaml",
-			"operation": "image.yaml", "checks": "image.yaml", "baseImages": "tailor.yaml",
+			"operation": "image.yaml", "checks": "image.yaml", "imageName": "image.yaml", "baseImages": "tailor.yaml",
 			"match": "the path of the fragment, as in `by-edition+arch/pro+arm64.yaml`", // of the original tailor
 		},
 	}
@@ -86,6 +86,7 @@ func (w *Workspace) loadLayers(img *Image) {
 	}
 	img.includer = &directives.Includer{Load: img.include}
 	var f faults
+	before := w.report.Errors()
 	if w.params != nil {
 		img.shared = f.sharedParams(w.params, img)
 	}
@@ -102,16 +103,14 @@ func (w *Workspace) loadLayers(img *Image) {
 		img.addLayer(l, root, &f)
 	}
 	w.report.Add(f.found...)
+	img.badLayers = w.report.Errors() > before
 }
 
 // sharedParams makes a layer from the params of tailor.yaml. They are defaults, so an image can override them.
 func (f *faults) sharedParams(n *yamltree.Node, img *Image) *directives.Layer {
 	f.add(directives.Check(n, false)...)
 	f.section("params", n, img)
-	for _, name := range []string{directives.KeyDefault, "params"} {
-		n = yamltree.NewMap([]yamltree.Entry{{Key: &yamltree.Key{Name: name, Span: n.Span}, Value: n}}, n.Span)
-	}
-	return &directives.Layer{Root: n, Reason: "all images"}
+	return &directives.Layer{Root: nested(n, "params", directives.KeyDefault), Reason: "all images"}
 }
 
 // sectionsOf returns the entries of a document that are merged.

@@ -54,6 +54,7 @@ type Image struct {
 	trails    trails
 	trials    [2]*directives.Merger // see [Rendering.Trial]
 	badMatrix bool                  // `matrix` has an error, so axes or values may be missing
+	badLayers bool                  // a document has an error, which was not reported if the image is not selected
 	// The definition or the path of a fragment has an error, so the cells are not evaluated.
 	broken bool
 
@@ -72,7 +73,7 @@ var (
 		where: "an image",
 		names: slices.Concat(
 			[]string{
-				"name", "fileName", "skip", "matrix", "selectors", "features", "operation",
+				"name", "fileName", "imageName", "skip", "matrix", "selectors", "features", "operation",
 				"assets", "generated", "merge", "checks",
 			}, sections,
 			[]string{"toolchain", "toolsDir", "signing", "outputArtifacts", "injectFiles"}, // for other tools
@@ -89,6 +90,7 @@ func (w *Workspace) addImage(n *yamltree.Node, file *source.File, dir string) {
 	f.check(n, path.Base(file.Path), imageKeys)
 	f.name(n, img)
 	f.get(n, "fileName", yamltree.Scalar)
+	f.get(n, "imageName", yamltree.Scalar)
 	img.Skip = f.flag(n, "skip")
 	img.Features = f.features(n)
 	img.Assets = f.words(n.Get("assets"), "assets")

@@ -59,7 +59,8 @@ func (w *Workspace) openManifest(name string) {
 		w.unreadable = true
 		return
 	}
-	w.original = root.Get("toolchains") != nil
+	w.toolchains = root.Get("toolchains")
+	w.original = w.toolchains != nil
 	var f faults
 	f.check(root, "tailor.yaml", manifestKeys)
 	f.choice(root, "schemaVersion", []string{"1"}, "unknown schema version", "this tailor reads `schemaVersion: 1`")

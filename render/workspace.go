@@ -41,6 +41,8 @@ type Workspace struct {
 	checks         []*checks.Rule      // of tailor.yaml
 	filePatterns   []yamltree.Path     // the patterns of `checks.files` there
 	generated      []string            // of tailor.yaml
+	overrides      []*override
+	toolchains     *yamltree.Node
 
 	byName map[string]*Image
 	slots  map[string]*yamltree.Node // baseImages by name
@@ -72,6 +74,8 @@ type OpenOptions struct {
 	For Selection
 	// View, if set, has the files in place of the disk. Edited and Gone apply on top of it.
 	View View
+	// Set overrides params, as `--set` does. Each is `NAME=VALUE`, and the last one for a name wins.
+	Set []Arg
 }
 
 // OpenContext is Open with options, and with a context for all work on the workspace. When ctx has ended, planning and
@@ -123,6 +127,9 @@ func open(ctx context.Context, place Place, o OpenOptions, report *diag.Report) 
 	} else {
 		w.openManifest(place.Marker)
 	}
+	overrides, faults := parseOverrides(o.Set)
+	w.overrides = overrides
+	w.report.Add(faults...)
 	w.index()
 	w.checkNames()
 	w.nearMarkers(place)
@@ -195,6 +202,9 @@ func (w *Workspace) DefaultOutputs() *yamltree.Node { return w.defaultOutputs }
 
 // Params returns `params` of tailor.yaml, or nil.
 func (w *Workspace) Params() *yamltree.Node { return w.params }
+
+// Toolchains returns `toolchains` of tailor.yaml, or nil.
+func (w *Workspace) Toolchains() *yamltree.Node { return w.toolchains }
 
 // Slot returns the entry of `baseImages` with a name, or nil.
 func (w *Workspace) Slot(name string) *yamltree.Node { return w.slots[name] }

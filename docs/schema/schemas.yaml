@@ -143,6 +143,10 @@ image:
       description: "How the configs are named, such as `${edition}-${arch}`: `${slug}` when it is missing. `.yaml` is added."
       type: [string, number, boolean, "null"]
       minLength: 1
+    imageName:
+      description: "How the built images are named, such as `hub-${edition}-${version}`: `${slug}` when it is missing. The format adds the extension."
+      type: [string, number, boolean, "null"]
+      minLength: 1
     matrix: { $ref: "#/definitions/matrix" }
     selectors: { $ref: "#/definitions/selectors" }
     features:

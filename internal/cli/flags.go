@@ -58,6 +58,8 @@ type flagSets struct {
 	// Each of these ends with the one before it.
 	help, printing, workspace, selection []flag
 
+	set []flag // --set, for the commands that render
+
 	part, output []flag
 	program      []flag // every command takes them
 	ignored      []flag // the original tailor has them for builds
@@ -81,6 +83,7 @@ func newFlagSets() *flagSets {
 		repeated("select", "take only cells with `AXIS=VALUE[,...]`", "s"),
 		repeated("cell", "take only the cell `SLUG`"),
 	}, f.workspace...)
+	f.set = []flag{repeated("set", "override a param with `NAME=VALUE`")}
 	f.part = []flag{
 		valued("changed-since", "take only cells that are new or have another digest than in `REV|DIR`"),
 		valued("shard", "take only one of N equal parts of the cells, given as `K/N`"),
@@ -128,7 +131,7 @@ func (s *run) options() engine.Options {
 	o := engine.Options{
 		Workspace: s.arg("manifest"), Names: s.names, Cells: s.args("cell"), Select: s.args("select"),
 		ChangedSince: s.arg("changed-since"), Shard: s.arg("shard"), Strict: s.is("strict"),
-		Origin: s.line.command.Span, Progress: &s.status.progress,
+		Origin: s.line.command.Span, Progress: &s.status.progress, Set: s.args("set"),
 	}
 	if !s.is("quiet") {
 		o.Notify = s.remark

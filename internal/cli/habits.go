@@ -255,6 +255,8 @@ func (g *guess) takes(f flag, value string) bool {
 	switch name, _ := namesOf(f); name {
 	case "select":
 		return g.isAxis(value) || g.slug == ""
+	case "set":
+		return strings.Contains(value, "=")
 	case "manifest":
 		return isWorkspace(value)
 	case "output-dir":

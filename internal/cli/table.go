@@ -35,6 +35,10 @@ func (s *run) declare() {
 	s.common = slices.Concat(f.program, f.ignored)
 	s.program = s.command("tailor", func(context.Context) error { return ucli.ShowAppHelp(s.flags) }, nil, f.program)
 	s.commands = slices.Concat(s.configCommands(f), s.sourceCommands(f), s.listCommands(f))
+	for _, name := range []string{"export", "init", "import", "absorb", "add", "rename", "remove"} {
+		c := s.named(name) // its help does not list --set, and the engine says why it refuses that
+		c.Flags = append(c.Flags, f.set[0])
+	}
 }
 
 // tasks are the groups of commands in the help.
@@ -85,26 +89,26 @@ func (s *run) configCommands(f *flagSets) []*command {
 			choice("assets", "do `WHAT` with the files that configs name", "", "copy", "none"),
 			valued("depfile", "write what the result depends on to `FILE`, for make and ninja"),
 			valued("stamp", "touch `FILE` after success; it is the target in --depfile"),
-		}, f.selection),
+		}, f.set, f.selection),
 		s.command("export", s.export, cells, f.output, f.selection),
 		s.command("explain", s.explain, append(anyOf("IMAGE|SLUG"), name{kind: "PATH", optional: true}), []flag{
 			valued("path", "show where the value at `PATH` comes from, such as os.hostname"),
 			onOff("blame", "print the config with the place of every line"),
 			onOff("with-config", "print the merged config too"),
 			format("text", "json", "mermaid"),
-		}, f.selection),
+		}, f.set, f.selection),
 		s.command("validate", s.validate, cells, f.part, []flag{
 			valued("with", "also run `CMD` on every config; exit code 0 accepts it"), f.quiet,
-		}, f.selection),
+		}, f.set, f.selection),
 		s.command("diff", s.diff, anyOf("IMAGE|SLUG|REV|DIR"), []flag{
 			from, to,
 			onOff("stat", "print counts only"),
 			format("text", "json", "markdown"),
 			onOff("exit-code", "exit with 3 if anything differs"),
-		}, f.selection),
+		}, f.set, f.selection),
 		s.command("affected", s.affected, anyOf("IMAGE|SLUG|REV|FILE"), []flag{
 			from, to, format("text", "json"), onOff("removed", "print the slugs that are gone instead"),
-		}, f.selection),
+		}, f.set, f.selection),
 		s.command("report", s.report, cells, []flag{
 			valued(from.Name, from.Usage),
 			&ucli.StringFlag{
@@ -112,7 +116,7 @@ func (s *run) configCommands(f *flagSets) []*command {
 			},
 			onOff("open", "open the page in your browser"),
 			f.quiet,
-		}, f.selection),
+		}, f.set, f.selection),
 	}
 }
 
@@ -125,15 +129,15 @@ func (s *run) listCommands(f *flagSets) []*command {
 			valued("output-dir", "read the configs that were rendered into `DIR`", "o"),
 			&ucli.StringFlag{Name: "images-dir", Usage: "write the images into `DIR`", DefaultText: `"artifacts"`},
 			&ucli.StringFlag{Name: "ic", Usage: "start Image Customizer with `CMD`", DefaultText: `"imagecustomizer"`},
-		}, f.selection),
+		}, f.set, f.selection),
 		s.command("matrix", s.matrix, cells, f.part, []flag{
 			format("table", "json", "csv", "slugs", "github", "ado", "gitlab"),
 			valued("shards", "make at most `N` jobs, of several cells each"),
 			valued("ado", "print the jobs as a command that sets the output variable `VAR` of Azure Pipelines"),
-		}, f.selection),
-		s.command("slugs", s.slugs, cells, f.part, f.selection),
-		s.command("list", s.list, cells, []flag{format("text", "json")}, f.selection),
-		s.command("show", s.show, []name{{kind: "IMAGE|SLUG"}, field}, []flag{format("text", "json")}, f.workspace),
+		}, f.set, f.selection),
+		s.command("slugs", s.slugs, cells, f.part, f.set, f.selection),
+		s.command("list", s.list, cells, []flag{format("text", "json")}, f.set, f.selection),
+		s.command("show", s.show, []name{{kind: "IMAGE|SLUG"}, field}, []flag{format("text", "json")}, f.set, f.workspace),
 		s.command("schema", s.schema, []name{{words: schema.Names, optional: true}}, []flag{
 			onOff("write", "write all schemas into .tailor/ of the workspace"),
 		}, f.workspace),

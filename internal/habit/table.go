@@ -9,7 +9,6 @@ const (
 	leftToGit = "tailor has nothing of the kind: its files are in your repository, so use git"
 	noDeploy  = "tailor has nothing of the kind: it writes configs, and neither ships nor runs an image"
 	anyway    = "tailor needs no flag for that"
-	noValues  = "tailor takes no values from the command line: write them under `params:` in image.yaml or a fragment"
 )
 
 var commands = []Habit{
@@ -51,9 +50,10 @@ var commands = []Habit{
 var flags = []Habit{
 	{ValuedFlag, "-l --selector --label --field-selector --filter --only --where --axis --matrix --platform",
 		"--select VALUE", ""},
-	{ValuedFlag, "--set --set-string --set-json --set-file --var -var --param --build-arg --env -e -D -p",
-		"--select VALUE", noValues},
-	{ValuedFlag, "--values --var-file --env-file", "", noValues},
+	{ValuedFlag, "--set-string --set-json --var -var --param --build-arg --env -e -D -p",
+		"--select VALUE|--set VALUE", ""},
+	{ValuedFlag, "--values --var-file --env-file --set-file", "",
+		"tailor reads no file of values: declare them under `params:`, and override one with `--set NAME=VALUE`"},
 	{ValuedFlag, "-f -k -c --file --filename --kustomize --config --makefile --workspace --dir --chdir --cwd --root",
 		"--manifest VALUE", "tailor reads no other files than those of the workspace: values go under `params:`"},
 	{ValuedFlag, "-o -d --output --out --out-dir --outdir --dest --destination",

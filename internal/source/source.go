@@ -53,9 +53,12 @@ func NewOutputPath(path string) *File {
 	return &File{Path: path, Text: path, Kind: OutputPath}
 }
 
+// CommandLinePath is the path of the File for a command line.
+const CommandLinePath = "command line"
+
 // NewCommandLine makes a File for the command line.
 func NewCommandLine(args string) *File {
-	return &File{Path: "command line", Text: args, Kind: CommandLine}
+	return &File{Path: CommandLinePath, Text: args, Kind: CommandLine}
 }
 
 // Equal reports whether two files have the same path, text and kind. go-cmp needs it to compare diagnostics.
@@ -92,6 +95,9 @@ type Span struct {
 
 // IsZero reports whether s has no file.
 func (s Span) IsZero() bool { return s.File == nil }
+
+// IsCommandLine reports whether s is a part of a command line.
+func (s Span) IsCommandLine() bool { return s.File != nil && s.File.Kind == CommandLine }
 
 // Text returns the bytes of s, or "" for the zero Span.
 func (s Span) Text() string {

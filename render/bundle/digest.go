@@ -22,6 +22,9 @@ func (f *finder) appendSetup(data []byte, r render.Rendering) []byte {
 	} {
 		data = yamltree.AppendData(data, section)
 	}
+	if r.Output.ImageName != "" {
+		data = append(append(data, r.Output.ImageName...), '\n')
+	}
 	return data
 }
 

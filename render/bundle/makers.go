@@ -29,6 +29,7 @@ type makers struct {
 type renderedImage struct {
 	bySlug   map[string]*render.Rendering
 	byOutput map[string][]*render.Rendering // by the absolute path of `output.image.path`
+	byImage  map[string][]*render.Rendering // by the file name of the built image
 	complete bool
 }
 
@@ -43,7 +44,10 @@ func (m *makers) of(img *render.Image) *renderedImage {
 	if out := m.rendered[img]; out != nil {
 		return out
 	}
-	out := &renderedImage{map[string]*render.Rendering{}, map[string][]*render.Rendering{}, true}
+	out := &renderedImage{
+		bySlug: map[string]*render.Rendering{}, byOutput: map[string][]*render.Rendering{},
+		byImage: map[string][]*render.Rendering{}, complete: true,
+	}
 	if m.rendered[img] = out; img == nil {
 		return out
 	}
@@ -51,6 +55,7 @@ func (m *makers) of(img *render.Image) *renderedImage {
 	all, out.complete = m.w.RenderAll(img)
 	for i, r := range all {
 		out.bySlug[r.Output.Slug] = &all[i]
+		out.byImage[r.Output.ImageFile()] = append(out.byImage[r.Output.ImageFile()], &all[i])
 		if n := ic.FieldOutputFile.In(r.Config); n != nil {
 			name := m.absolute(path.Join(m.prefix, img.Dir), n.Value)
 			out.byOutput[name] = append(out.byOutput[name], &all[i])
@@ -64,7 +69,7 @@ func (f *finder) absolute(dir, name string) string {
 	return relpath.Resolve(filepath.Join(f.b.Dir, dir), name)
 }
 
-// at returns the cells that write an absolute path, which an image names. It is SLUG.EXTENSION in a directory
+// at returns the cells that write an absolute path, which an image names. It is a built image in a directory
 // `artifacts` at or above the image, or the `output.image.path` of a config. A file of that name in any other directory
 // is a file like any other, such as a released image.
 func (m *makers) at(img *image, name string) []*render.Rendering {
@@ -76,11 +81,9 @@ func (m *makers) at(img *image, name string) []*render.Rendering {
 	if known || !isBuilt && !ic.IsImageFile(file) {
 		return found
 	}
-	if last := strings.LastIndexByte(file, '_') + 1; isBuilt {
-		format, _, _ := strings.Cut(file[last:], ".")
-		slug := file[:last] + format
-		if r := m.of(m.w.Image(matrix.Image(slug))).bySlug[slug]; r != nil && file == slug+ic.Extension(format) {
-			return []*render.Rendering{r}
+	if isBuilt {
+		if builders := m.builtAs(file); builders != nil {
+			return builders
 		}
 	}
 	mayGive := func(text string) bool {
@@ -93,6 +96,22 @@ func (m *makers) at(img *image, name string) []*render.Rendering {
 	}
 	m.byPath[key] = found
 	return found
+}
+
+// builtAs returns the cells whose image has a file name. SLUG.EXTENSION also stands for a cell with an `imageName`.
+func (m *makers) builtAs(file string) []*render.Rendering {
+	last := strings.LastIndexByte(file, '_') + 1
+	format, _, _ := strings.Cut(file[last:], ".")
+	slug := file[:last] + format
+	if r := m.of(m.w.Image(matrix.Image(slug))).bySlug[slug]; r != nil && file == slug+ic.Extension(format) {
+		return []*render.Rendering{r}
+	}
+	for _, img := range m.w.Images {
+		if img.ImageName() != nil && m.of(img).byImage[file] != nil {
+			return m.of(img).byImage[file]
+		}
+	}
+	return nil
 }
 
 // outputNames returns for each image the last names of all texts below `output` in its documents. Only an image with a

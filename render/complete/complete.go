@@ -35,6 +35,8 @@ func Word(w *render.Workspace, line render.Selection, kind, current string) shel
 		return pairs(axes(w, line), current)
 	case "AXIS=VALUE[,VALUE]":
 		return conditions(w, line.Names, current)
+	case "NAME=VALUE":
+		return params(w, current)
 	case "KEY":
 		return keys(w, line, current)
 	}
@@ -50,6 +52,19 @@ func images(w *render.Workspace, line render.Selection) []shell.Candidate {
 		}
 	}
 	return found
+}
+
+// params completes the name of a param, with the `=` after it.
+func params(w *render.Workspace, current string) shell.Answer {
+	w.LoadAll()
+	names := w.ParamNames()
+	found := make([]shell.Candidate, len(names))
+	for i, name := range names {
+		found[i] = shell.Candidate{Text: name + "="}
+	}
+	a := shell.Matching(found, current)
+	a.Open = true
+	return a
 }
 
 // isTyped reports whether the line has a name, also as a value of --cell.

@@ -112,7 +112,9 @@ func places(
 			continue // the same block of text
 		}
 		for _, at := range find(line, r) {
-			out = append(out, &yamltree.Node{Span: at})
+			if !at.IsCommandLine() { // `--set` applies to both sides
+				out = append(out, &yamltree.Node{Span: at})
+			}
 		}
 	}
 	return out

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"tailor/internal/ic"
 	"tailor/internal/layout"
 	"tailor/internal/source"
 	"tailor/internal/yamltree"
@@ -35,6 +34,9 @@ func (c Cell) inputs() *yamltree.Node {
 		operation = yamltree.NewString(c.Cell.Image.Operation, yamltree.Plain, source.Span{})
 	}
 	add("operation", operation)
+	if n := c.Cell.Image.ImageName(); n != nil {
+		add("imageName", yamltree.NewString(c.Output.ImageName, yamltree.Plain, n.Span))
+	}
 	add("outputs", c.Options())
 	add("base", c.Base)
 	add("baseImage", c.Slot)
@@ -74,7 +76,7 @@ func changedParents(old, cell Cell) (out []*Change) {
 	digests := map[string][2]string{}
 	for side, parents := range [][]bundle.Parent{old.Parents, cell.Parents} {
 		for _, p := range parents {
-			name := path.Join(layout.DefaultImages, p.Output.Slug+ic.Extension(p.Output.Format))
+			name := path.Join(layout.DefaultImages, p.Output.ImageFile())
 			both := digests[name]
 			both[side] = p.Digest
 			digests[name] = both

@@ -40,6 +40,9 @@ type editing struct {
 func edit(ctx context.Context, o Options, do func(context.Context, *editing) error) (*Summary, Diagnostics) {
 	return call(ctx, o, func(ctx context.Context, s *run) (*Summary, error) {
 		e := &editing{run: s, out: &strings.Builder{}}
+		if s.refuseSet(); !s.OK() {
+			return &e.summary, nil
+		}
 		err := do(ctx, e)
 		e.summary.Text = e.out.String()
 		return &e.summary, err

@@ -54,6 +54,8 @@ type Options struct {
 	Progress *Progress
 	// Notify, if set, gets remarks that are no problems, such as that the call waits for another one.
 	Notify func(remark string)
+	// Set overrides params of the workspace. Each is `NAME=VALUE`. [Export] and the calls that change sources refuse it.
+	Set []render.Arg
 }
 
 // Progress says how far a call is. Another goroutine may call its method Now at any time.
@@ -79,6 +81,14 @@ type run struct {
 
 	sides compare.Run
 	start time.Time // minus 10 ms, because the modification times of files come from a coarser clock
+}
+
+// refuseSet reports overrides in a call that writes files which people commit.
+func (s *run) refuseSet() {
+	for _, arg := range s.Set {
+		s.Misuse(arg.Span, "this command does not take `--set`: committed files must depend on the repository alone",
+			"change the param under `params:`, or give `--set` to `tailor render` or `tailor build`")
+	}
 }
 
 // call calls do with a new run. The error of do is that of the context, or becomes a diagnostic.

@@ -44,6 +44,9 @@ func (s delivery) export(ctx context.Context, review *exported.Review, want outp
 
 // noteEdits mentions the edits of exported configs that the sources of n configs do not have.
 func (s *run) noteEdits(ctx context.Context, w *render.Workspace, n int, config func(int) *bundle.Config) {
+	if len(s.Set) > 0 { // the configs differ from the exported ones anyway
+		return
+	}
 	configs := func(yield func(*bundle.Config) bool) {
 		for i := 0; i < n && yield(config(i)); i++ {
 		}
@@ -81,6 +84,7 @@ func (s delivery) findDrifts(ctx context.Context, r *Rendered) {
 // image.yaml.
 func Export(ctx context.Context, o Options, r RenderOptions) (*Rendered, Diagnostics) {
 	return call(ctx, o, func(ctx context.Context, s *run) (*Rendered, error) {
+		s.refuseSet()
 		d := s.newDelivery("export", r)
 		return withPlan(ctx, s, func(w *render.Workspace, plan *render.Plan) (*Rendered, error) {
 			s.keepExported(w, plan)

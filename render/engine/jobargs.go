@@ -21,7 +21,17 @@ func (s *run) workspaceFlag() string {
 	return "--manifest " + shell.Quote(s.Workspace.Value)
 }
 
-// warnOfQuotes warns if the arguments of jobs cannot be split at blanks. Only the workspace can need quotes.
+// jobFlags returns the arguments that every job gets: the workspace and the overrides. A `$` in a value is followed by
+// empty quotes, because GitLab and Azure Pipelines fill in `$NAME` or `$(NAME)` before a shell sees the text.
+func (s *run) jobFlags() string {
+	flags := s.workspaceFlag()
+	for _, arg := range s.Set {
+		flags += " --set " + strings.ReplaceAll(shell.Quote(arg.Value), "$", "$''")
+	}
+	return strings.TrimSpace(flags)
+}
+
+// warnOfQuotes warns if the path of the workspace keeps the arguments of jobs from being split at blanks.
 func (s *run) warnOfQuotes() {
 	if strings.Contains(s.workspaceFlag(), "'") {
 		s.Report.Add(diag.Warn(render.CodeQuotedArgs, s.Workspace.Span,
@@ -74,7 +84,9 @@ func around(cells []jobs.Job) (s render.Selection) {
 
 // selects tries a selection, because more conditions can select more: they bring back cells with `skip`.
 func (s *run) selects(ctx context.Context, selection render.Selection, cells []jobs.Job) bool {
-	o := Options{Workspace: s.Workspace, Names: selection.Names, Cells: selection.Slugs, Select: selection.Select}
+	o := Options{
+		Workspace: s.Workspace, Names: selection.Names, Cells: selection.Slugs, Select: selection.Select, Set: s.Set,
+	}
 	got, problems := Jobs(ctx, o, JobOptions{})
 	return problems.Err() == nil && slices.EqualFunc(got, cells, func(a, b jobs.Job) bool { return a.Slug == b.Slug })
 }

@@ -25,7 +25,7 @@ type JobOptions struct {
 func Jobs(ctx context.Context, o Options, j JobOptions) ([]jobs.Job, Diagnostics) {
 	return call(ctx, o, func(ctx context.Context, s *run) ([]jobs.Job, error) {
 		return withPlan(ctx, s, func(w *render.Workspace, plan *render.Plan) ([]jobs.Job, error) {
-			list := jobs.Cells(plan, s.workspaceFlag())
+			list := jobs.Cells(plan, s.jobFlags())
 			if j.Limit > 0 && len(list) > j.Limit && j.Shards == 0 {
 				j.Shards = jobs.Spread(len(list), j.Limit)
 				if s.Shard.Value != "" {
@@ -45,7 +45,7 @@ func Jobs(ctx context.Context, o Options, j JobOptions) ([]jobs.Job, Diagnostics
 				for i := range list {
 					list[i].Need(ancestors(parents[list[i].Slug]))
 				}
-				return jobs.Split(list, s.workspaceFlag(), j.Shards, func(cells []jobs.Job) (string, bool) {
+				return jobs.Split(list, s.jobFlags(), j.Shards, func(cells []jobs.Job) (string, bool) {
 					return s.selecting(ctx, cells, len(cells) == len(list))
 				}), ctx.Err()
 			case !j.Digests:

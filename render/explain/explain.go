@@ -39,7 +39,12 @@ type place struct {
 	Column int    `json:"col"`
 }
 
-func (p place) String() string { return fmt.Sprintf("%s:%d:%d", p.File, p.Line, p.Column) }
+func (p place) String() string {
+	if p.File == source.CommandLinePath {
+		return p.File
+	}
+	return fmt.Sprintf("%s:%d:%d", p.File, p.Line, p.Column)
+}
 
 func (p Printer) place(s source.Span) place {
 	line, col := s.Position()

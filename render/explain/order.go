@@ -8,6 +8,7 @@ import (
 
 	"tailor/directives"
 	"tailor/internal/diag"
+	"tailor/internal/source"
 	"tailor/matrix"
 	"tailor/render"
 )
@@ -19,6 +20,8 @@ type order struct {
 	Axes    matrix.Cell `json:"axes"`
 	Layers  []layer     `json:"layers"`
 	Parents []parent    `json:"parents,omitempty"`
+	// Set has the arguments of `--set` that apply to the cell.
+	Set []string `json:"set,omitempty"`
 }
 
 type parent struct {
@@ -97,6 +100,9 @@ func (p Printer) order(c *render.Cell) order {
 	for i, l := range c.Layers {
 		out.Layers[i] = layer{l.Path, l.Reason, p.includes(l.Includes)}
 	}
+	for _, arg := range c.Overrides() {
+		out.Set = append(out.Set, arg.Value)
+	}
 	return out
 }
 
@@ -122,6 +128,9 @@ func (o order) text() string {
 	for i, l := range o.Layers {
 		rows = append(rows, []string{fmt.Sprintf("%2d", i+1), l.Path, l.Reason})
 		rows = addIncludes(rows, l.Includes, "  ")
+	}
+	for i, arg := range o.Set {
+		rows = append(rows, []string{fmt.Sprintf("%2d", len(o.Layers)+i+1), source.CommandLinePath, "--set " + diag.Clean(arg)})
 	}
 	head += "\n\nmerge order (top = base, bottom wins):"
 	return strings.Join(append([]string{head}, diag.Columns(rows, "  ")...), "\n  ") + "\n"

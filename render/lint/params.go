@@ -53,7 +53,9 @@ func (l *Linter) unused(defined map[string][]source.Span, used map[string]bool) 
 func (l *Linter) params(img *render.Image) (defined map[string][]source.Span, used map[string]bool) {
 	defined, used = map[string][]source.Span{}, map[string]bool{}
 	// The names that each param uses; "" is for everything else.
-	uses := map[string][]string{"": slices.Concat(namesIn(l.w.DefaultOutputs()), namesIn(img.Node().Get("fileName")))}
+	uses := map[string][]string{"": slices.Concat(
+		namesIn(l.w.DefaultOutputs()), namesIn(img.Node().Get("fileName")), namesIn(img.ImageName()),
+	)}
 	add := func(params *yamltree.Node) {
 		for _, p := range paramsIn(params) {
 			uses[p.Key.Name] = append(uses[p.Key.Name], namesIn(p.Value)...)

@@ -27,7 +27,7 @@ func (c *cell) fromRoot(name string, n *yamltree.Node) string {
 
 // imageOf returns the path of the image of an output.
 func (p *Planner) imageOf(o render.Output) string {
-	return argPath(p.options.Images, o.Slug+ic.Extension(o.Format))
+	return argPath(p.options.Images, o.ImageFile())
 }
 
 func (p *Planner) fromHere(name string) string {

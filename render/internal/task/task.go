@@ -24,6 +24,7 @@ type Options struct {
 	Origin               source.Span
 	Progress             *work.Progress
 	Notify               func(remark string)
+	Set                  []render.Arg
 }
 
 // Run is the state of one call.

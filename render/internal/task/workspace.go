@@ -56,7 +56,7 @@ func (o Options) Open(
 	ctx context.Context, place render.Place, files view.View, report *diag.Report,
 ) (*render.Workspace, error) {
 	work.Begin(ctx, "reading")
-	return render.OpenContext(ctx, place, render.OpenOptions{For: o.Selection(), View: files}, report)
+	return render.OpenContext(ctx, place, render.OpenOptions{For: o.Selection(), View: files, Set: o.Set}, report)
 }
 
 // Unfinished reports the journal of a command that was stopped while it changed the sources.

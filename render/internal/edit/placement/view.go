@@ -15,7 +15,7 @@ import (
 // view is what the trees of a draft give for a cell.
 type view struct {
 	config, raw *yamltree.Node    // with names filled in, and before that
-	setup       [5]*yamltree.Node // the name of the file, the base and the other sections, which no edit may change
+	setup       [6]*yamltree.Node // the names of the config and the image, and the other sections: no edit may change them
 	names       *directives.Names
 	included    map[source.Span]string // files, by the places of their paths
 	faults      int
@@ -54,7 +54,8 @@ func (d *Draft) evaluate(c *Cell, some []*Layer, trees Trees) *view {
 	r, v.raw, v.faults = c.Trial(layers, params)
 	v.config, v.names = r.Config, r.Names()
 	v.setup = [...]*yamltree.Node{
-		yamledit.String(r.Output.File), r.Base, r.Cell.Options(r.Output), r.RPMSources, r.ExtraDependencies,
+		yamledit.String(r.Output.File), yamledit.String(r.Output.ImageName),
+		r.Base, r.Cell.Options(r.Output), r.RPMSources, r.ExtraDependencies,
 	}
 	return v
 }

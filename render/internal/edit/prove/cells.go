@@ -8,6 +8,7 @@ import (
 	"tailor/internal/diag"
 	"tailor/internal/source"
 	"tailor/internal/yamltree"
+	"tailor/render"
 	"tailor/render/bundle"
 )
 
@@ -69,10 +70,23 @@ func (g Goal) fits(was, now *bundle.Config) bool {
 	}
 	return (was.Output.File == now.Output.File || g.Renames != nil &&
 		g.Renames("file", was.Output.File, now.Output.File)) &&
+		g.keepsImageName(was.Output, now.Output) &&
 		(g.Config != nil || g.keeps("", was.Config, now.Config)) &&
 		g.keeps("base", was.Base, now.Base) && (g.NewFormat || g.keeps("outputs", was.Options(), now.Options())) &&
 		g.keeps("rpmSources", was.RPMSources, now.RPMSources) &&
 		g.keeps("extraDependencies", was.ExtraDependencies, now.ExtraDependencies)
+}
+
+// keepsImageName reports whether the built image has the name that it had, but for renamed texts. A name may follow the
+// slug and the format.
+func (g Goal) keepsImageName(was, now render.Output) bool {
+	if was.ImageName == now.ImageName {
+		return true
+	}
+	if g.Renames != nil {
+		return g.Renames("imageName", was.ImageName, now.ImageName)
+	}
+	return was.Slug != now.Slug
 }
 
 // keeps reports whether two values at a path are equal, but for renamed texts.
