@@ -199,7 +199,7 @@ linters:
       - path: _test\.go$
         linters: [forbidigo, funlen, gosec, prealloc, noctx, cyclop, errcheck]
       # The command line, the writer and the caller of git are the edges where effects are.
-      - path: ^(internal/cli/|internal/long/|internal/revision/|render/engine/|render/internal/checkwith/|render/output/)
+      - path: ^(internal/cli/|internal/long/|internal/revision/|render/engine/|render/internal/(build|checkwith)/|render/output/)
         linters: [forbidigo]
         text: "only the edges write|does not read the environment|knows no time"
       # A workspace carries the context of its run, because its exported methods cannot get another parameter.

@@ -87,6 +87,8 @@ const (
 	CodeNamesake       diag.Code = "T0475" // warning: two items for one user, module or partition
 	CodeConflictMarker diag.Code = "T0476" // warning: a merge conflict in a file that is included as a text
 	CodeSharedOutput   diag.Code = "T0863" // warning: cells that write side outputs into one directory
+	CodeBaseArch       diag.Code = "T0865" // warning: a base that may have another architecture than its cell
+	CodeLateFiles      diag.Code = "T0866" // warning: generated files that a build cannot find
 
 	// CodeRead is a file or directory that cannot be read.
 	CodeRead = fragments.CodeUnreadable
@@ -102,7 +104,7 @@ var Warnings = append([]diag.Code{
 	CodeKeyNowhere, CodeEditInItem, CodeUnusedParam,
 	CodeNoFile, CodeScriptOutside, CodeBaseConfig, CodeWholeDirectory, CodePointer, CodeSetID, CodeUncounted,
 	CodeNotReplaced, CodeNoCell, CodeUnfinished, CodeNoParent, CodeParentLeftOut, CodeSharedOutput,
-	CodeNamesake, CodeConflictMarker,
+	CodeNamesake, CodeConflictMarker, CodeBaseArch, CodeLateFiles,
 	CodeAssetOutside, CodeAssetTooLarge, CodeAssetIrregular, CodeEdited, CodeEditedStale, CodeUnspelt, checks.CodeIdle,
 }, slices.Concat(fragments.Warnings, slipWarnings)...)
 

@@ -130,7 +130,7 @@ func isWorkspace(name string) bool {
 
 func (g *guess) isAxis(word string) bool {
 	name, _, _ := strings.Cut(strings.TrimLeft(word, "-"), "=")
-	return slices.Contains(g.axes.AxisNames(), strings.TrimSuffix(name, "!"))
+	return slices.Contains(append(g.axes.AxisNames(), matrix.ArchAxis), strings.TrimSuffix(name, "!"))
 }
 
 // commandHelp returns the help about a command of another tool.

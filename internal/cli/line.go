@@ -39,6 +39,9 @@ func sortLine(words []string, find func(string) flag) line {
 			l.dashes, l.open = len(l.names), false
 		case l.open && find(name) == nil:
 			l.flags[len(l.flags)-1].value, l.open = word, false
+		case l.dashes < 0 && l.command.Value == "build" && text != "-j" && strings.TrimRight(text, "0123456789") == "-j":
+			l.addFlag(render.Arg{Value: "-j", Span: word.Part(0, 2)}, find("-j")) // `-j4`, as for make
+			l.flags[len(l.flags)-1].value, l.open = render.Arg{Value: text[2:], Span: word.Part(2, len(text))}, false
 		case l.dashes < 0 && len(text) > 1 && text[0] == '-':
 			l.addFlag(word, find(name))
 		case l.command.Span.IsZero():

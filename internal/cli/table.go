@@ -47,7 +47,7 @@ var tasks = []struct{ title, commands string }{
 	{"Start and change a workspace", "init import add rename remove"},
 	{"Keep committed configs", "export absorb"},
 	{"Review a change", "diff affected report"},
-	{"Build the images", "commands matrix"},
+	{"Build the images", "build commands matrix"},
 	{"Look around", "list show slugs"},
 	{"Set up", "schema completion version"},
 }
@@ -120,16 +120,27 @@ func (s *run) configCommands(f *flagSets) []*command {
 	}
 }
 
-// listCommands describe the workspace and the program.
+// listCommands build images, and describe the workspace and the program.
 func (s *run) listCommands(f *flagSets) []*command {
 	cells, field := anyOf("IMAGE|SLUG"), name{words: []string{"name", "dir", "outputs", "features"}, optional: true}
+	calls := []flag{
+		&ucli.StringFlag{Name: "images-dir", Usage: "write the images into `DIR`", DefaultText: `"artifacts"`},
+		&ucli.StringFlag{
+			Name: "ic", Usage: "start Image Customizer with `CMD`",
+			DefaultText: "$" + programVariable + `, else "imagecustomizer"`,
+		},
+	}
 	return []*command{
+		s.command("build", s.build, cells, f.part, calls, []flag{
+			&ucli.StringFlag{Name: "jobs", Aliases: []string{"j"}, Usage: "build `N` images at once", Value: "1"},
+			onOff("force", "also build the images that are current"),
+			onOff("dry-run", "write nothing; list the images that would be built", "n"),
+			f.quiet, onOff("verbose", "print the log of Image Customizer", "v"),
+		}, f.set, f.selection),
 		s.command("commands", s.printCalls, cells, f.part, []flag{
 			format("sh", "json", "make", "ninja"),
 			valued("output-dir", "read the configs that were rendered into `DIR`", "o"),
-			&ucli.StringFlag{Name: "images-dir", Usage: "write the images into `DIR`", DefaultText: `"artifacts"`},
-			&ucli.StringFlag{Name: "ic", Usage: "start Image Customizer with `CMD`", DefaultText: `"imagecustomizer"`},
-		}, f.set, f.selection),
+		}, calls, f.set, f.selection),
 		s.command("matrix", s.matrix, cells, f.part, []flag{
 			format("table", "json", "csv", "slugs", "github", "ado", "gitlab"),
 			valued("shards", "make at most `N` jobs, of several cells each"),
@@ -150,7 +161,7 @@ func (s *run) listCommands(f *flagSets) []*command {
 func (s *run) command(word string, do func(context.Context) error, names []name, flags ...[]flag) *command {
 	c := &command{&ucli.Command{Name: word, HideHelp: true}, names, slices.Concat(flags...)}
 	for _, f := range slices.Concat(c.flags, s.common) {
-		if !slices.Contains(c.Flags, ucli.Flag(f)) {
+		if !slices.ContainsFunc(c.Flags, func(other ucli.Flag) bool { return other.Names()[0] == f.Names()[0] }) {
 			c.Flags = append(c.Flags, f)
 		}
 	}

@@ -54,7 +54,7 @@ func (c Command) Run(ctx context.Context, path string) Result {
 	cmd := exec.CommandContext(ctx, c[0], args...)
 	cmd.Stdout, cmd.Stderr = &said, &said
 	cmd.WaitDelay = patience
-	inGroup(cmd)
+	InGroup(cmd)
 	err := cmd.Run()
 	if ctx.Err() != nil {
 		endGroup(cmd)
@@ -62,7 +62,7 @@ func (c Command) Run(ctx context.Context, path string) Result {
 	} else if errors.Is(err, exec.ErrWaitDelay) {
 		err = nil // only child processes are left
 	}
-	return Result{said.text(), err}
+	return Result{Plain(said[max(0, len(said)-maxOutput):]), err}
 }
 
 // RunAll runs the command on all files, as many at once as there are processors, and returns the results in the order
@@ -105,8 +105,17 @@ func (t *tail) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// text returns the text without colors and spaces at the ends of lines.
-func (t tail) text() string {
+// Plain returns the output of a program without colors and spaces at the ends of lines.
+func Plain(output []byte) string {
 	unseen := regexp.MustCompile(`(?m)\x1b\[[0-9;]*m|[ \t\r]+$`)
-	return strings.Trim(unseen.ReplaceAllString(string(t[max(0, len(t)-maxOutput):]), ""), "\n")
+	return strings.Trim(unseen.ReplaceAllString(string(output), ""), "\n")
+}
+
+// Shorten returns the last 40 lines of a text, with at most 200 characters of each.
+func Shorten(text string) string {
+	lines := strings.Split(text, "\n")
+	if more := len(lines) - 40; more > 0 {
+		text = "...\n" + strings.Join(lines[more:], "\n")
+	}
+	return regexp.MustCompile(`(.{200}).+`).ReplaceAllString(text, "$1...")
 }

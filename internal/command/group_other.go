@@ -4,8 +4,8 @@ package command
 
 import "os/exec"
 
-// inGroup does nothing: there are no process groups, and an interrupt ends the program alone.
-func inGroup(*exec.Cmd) {}
+// InGroup does nothing: there are no process groups, and an interrupt ends the program alone.
+func InGroup(*exec.Cmd) {}
 
 // endGroup does nothing.
 func endGroup(*exec.Cmd) {}

@@ -7,8 +7,8 @@ import (
 	"syscall"
 )
 
-// inGroup starts a program in its own process group, so that an interrupt also reaches its child processes.
-func inGroup(cmd *exec.Cmd) {
+// InGroup starts a program in its own process group, so that an interrupt also reaches its child processes.
+func InGroup(cmd *exec.Cmd) {
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGTERM) }
 }

@@ -7,7 +7,7 @@ func Table() []Habit { return slices.Concat(commands, flags, keys) }
 
 const (
 	leftToGit = "tailor has nothing of the kind: its files are in your repository, so use git"
-	noDeploy  = "tailor has nothing of the kind: it writes configs, and neither ships nor runs an image"
+	noDeploy  = "tailor has nothing of the kind: it builds images, and neither ships nor runs them"
 	anyway    = "tailor needs no flag for that"
 )
 
@@ -21,8 +21,7 @@ var commands = []Habit{
 	{Command, "lint check test verify vet doctor fsck", "validate CELLS", ""},
 	{Command, "generate gen compile all make", "render CELLS", ""},
 	{Command, "apply sync update upgrade replace", "WRITE CELLS", ""},
-	{Command, "build bake buildx run install customize", "render CELLS",
-		"tailor writes configs, and `tailor commands` prints the calls that build their images"},
+	{Command, "bake buildx run install customize", "build --dry-run CELLS", "without `--dry-run`, this builds the images"},
 	{Command, "watch serve dev", "render --watch CELLS", ""},
 	{Command, "plan compare changes", "diff REV CELLS|WRITE --check CELLS", ""},
 	{Command, "changed", "affected REV CELLS|WRITE --check CELLS", ""},
@@ -62,6 +61,8 @@ var flags = []Habit{
 	{ValuedFlag, "--since --base --against --rev", "--changed-since VALUE|--from VALUE", ""},
 	{ValuedFlag, "--exclude --skip", "", "select with `!=`, as in `--select 'arch!=arm64'`"},
 	{ValuedFlag, "-j --jobs --parallel", "", "tailor uses all processors, or as many as GOMAXPROCS says"},
+	{ValuedFlag, "--build-dir --build-dir-base", "",
+		"the flags of Image Customizer stand after `--`, as in `-- --build-dir '/scratch/${slug}'`"},
 	{ValuedFlag, "--namespace --context --kubeconfig --builder --tag", "", noDeploy},
 	{Flag, "-f --overwrite --hard", "--force", ""},
 	{Flag, "--json --porcelain", "--format json|--error-format json", ""},

@@ -89,6 +89,7 @@ var layers = []layer{
 	{"render/internal/compare", tasks("bundle diff internal/task"), "reads the sides of a comparison"},
 	{"render/internal/exported", tasks("bundle output internal/task"), "says who changed a config"},
 	{"render/internal/checkwith", tasks("bundle output explain internal/task"), "runs a checker"},
+	{"render/internal/build", tasks("output internal/commands internal/task"), "runs calls"},
 	{"render/engine", tasks("..."), "calls the tasks"},
 	{
 		"internal/cli",
@@ -122,7 +123,7 @@ func tasks(names string) []string {
 // writers are the packages that may change the disk.
 var writers = []string{
 	"render/output", "render/internal/checkwith", "internal/revision", "internal/bench/floor", "internal/release",
-	"render/internal/edit/changeset",
+	"render/internal/edit/changeset", "render/internal/build",
 }
 
 // file is one Go file of the project.

@@ -5,6 +5,12 @@ import "slices"
 // Program is the name of Image Customizer's program.
 const Program = "imagecustomizer"
 
+// Container is the image of the version whose rules this package has.
+const Container = "mcr.microsoft.com/azurelinux/imagecustomizer:1.6.0"
+
+// NeedsRoot is what the program says if another user starts a build.
+const NeedsRoot = "should be run as root"
+
 // ValidateArgs make the program check the config that follows them. With colors it prints lines, without them one
 // quoted text.
 const ValidateArgs = "validate-config --disable-telemetry --log-level=error --log-color=always " +

@@ -3,6 +3,7 @@
 package template
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -78,6 +79,21 @@ func Replace(text, name, with string) string {
 		return text
 	}
 	return strings.NewReplacer(escaped, escaped, Of(name), with).Replace(text)
+}
+
+// FillKnown fills in the names for which value returns true, and turns their escapes into text. Everything else stays
+// as it is written, so the text need not be a well-formed template.
+func FillKnown(text string, value func(name string) (string, bool)) string {
+	return regexp.MustCompile(`\$?\$\{[^{}]+\}`).ReplaceAllStringFunc(text, func(use string) string {
+		filled, ok := value(strings.TrimSuffix(use[strings.Index(use, opening)+len(opening):], "}"))
+		switch {
+		case !ok:
+			return use
+		case strings.HasPrefix(use, escaped):
+			return use[1:]
+		}
+		return filled
+	})
 }
 
 // Match returns each way in which a template gives a text, as the values of its [Names], shorter values first. allows

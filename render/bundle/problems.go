@@ -79,7 +79,7 @@ func (f *finder) warnings(got *found, m mention) []diag.Diagnostic {
 			d := m.warning(p.code, p.message(), p.help)
 			d.Severity = diag.Error
 			out = append(out, d)
-		case p.taken && (!f.copies() || f.o.AllowMissing):
+		case p.taken && (!f.copies() || f.o.AllowMissing) && p.code != render.CodeLateFiles:
 		case p.taken || f.copies() && got.kind.isCopied() && p.code != render.CodeUncounted:
 			out = append(out, m.warning(p.code, p.message(), p.help))
 		case got.kind.isDeclared():

@@ -3,6 +3,9 @@ package bundle
 import (
 	"io/fs"
 	"path"
+	"slices"
+	"strings"
+	"unicode"
 
 	"github.com/bmatcuk/doublestar/v4"
 
@@ -20,6 +23,8 @@ type Untracked struct {
 	Generated, Copied bool
 	// Optional is true for the directory of a glob, which may match nothing.
 	Optional bool
+	// Glob, if set, says which names in the directory are meant. It needs no quotes in a shell.
+	Glob string
 }
 
 // Untracked returns these files of the config, sorted by path, if its bundle is for a build.
@@ -32,40 +37,71 @@ func (c *Config) Untracked() []Untracked {
 
 // noteUntracked notes what a request names and the digest leaves out. name is its path in the bundle.
 func (s *search) noteUntracked(r request, name string) {
-	add := func(name string, generated bool) {
-		s.untracked = append(s.untracked,
-			Untracked{name, generated, generated && r.kind.isCopied() && fs.ValidPath(name), false})
-	}
 	for _, p := range s.problems {
 		if r.kind.isDeclared() && (p.code == render.CodeAssetOutside || path.IsAbs(p.shown)) {
-			add(relpath.Resolve(r.dir, p.shown), false)
+			s.untracked = append(s.untracked, Untracked{Path: relpath.Resolve(r.dir, p.shown)})
 		}
 	}
 	switch {
 	case path.IsAbs(r.value) || s.img.isAround(name):
+		return
 	case s.generated && !r.isPattern():
-		add(name, true)
+		isInside := func(glob string) bool { return strings.HasPrefix(glob, layout.EscapeGlob(name)+"/") }
+		s.noteGenerated(name, "", slices.ContainsFunc(s.img.generated, isInside))
+		return
+	case s.generated && r.kind.isCopied():
+		s.noteGlob(r, path.Join(layout.EscapeGlob(r.dir), r.value))
 	default:
-		for _, a := range s.assets {
-			if a.Optional {
-				add(a.Path, true)
+		for _, glob := range s.img.generated {
+			if r.mayMatch(name, glob) {
+				s.noteGlob(r, glob)
 			}
 		}
-		s.noteExpected(name, add)
+	}
+	for _, a := range s.assets {
+		if a.Optional {
+			s.noteGenerated(a.Path, "", false)
+		}
 	}
 }
 
-// noteExpected adds the entries of `generated:` that a directory or a pattern will have. Of a glob it adds the
-// directory.
-func (s *search) noteExpected(name string, add func(name string, generated bool)) {
-	for _, glob := range s.img.generated {
-		dir, rest := doublestar.SplitPattern(glob)
-		if rest == layout.EscapeGlob(rest) {
-			dir = path.Join(dir, rest)
-		}
-		if layout.Covers([]string{name}, dir) {
-			add(dir, true)
-			s.untracked[len(s.untracked)-1].Optional = rest != layout.EscapeGlob(rest)
-		}
+// mayMatch reports whether the directory or the pattern that a request names will have files of an entry of
+// `generated:`.
+func (r request) mayMatch(name, glob string) bool {
+	dir, rest := doublestar.SplitPattern(glob)
+	if rest == layout.EscapeGlob(rest) {
+		return layout.Covers([]string{name}, path.Join(dir, rest))
 	}
+	own, _ := doublestar.SplitPattern(name)
+	return layout.Covers([]string{name}, dir) || r.isPattern() && (own == dir || layout.Covers([]string{name}, glob))
+}
+
+func (s *search) noteGenerated(name, glob string, optional bool) {
+	s.untracked = append(s.untracked, Untracked{
+		Path: name, Generated: true, Copied: s.kind.isCopied() && fs.ValidPath(name), Optional: optional, Glob: glob,
+	})
+}
+
+// noteGlob notes the files that a glob will match. If a shell cannot match them, it notes the whole directory in which
+// the glob starts, unless that has the sources of the image.
+func (s *search) noteGlob(r request, glob string) {
+	switch dir, rest := doublestar.SplitPattern(glob); {
+	case rest == layout.EscapeGlob(rest):
+		s.noteGenerated(path.Join(dir, rest), "", false)
+	case isShellGlob(rest) && s.kind.isCopied() && fs.ValidPath(dir):
+		s.noteGenerated(dir, rest, true)
+	case !s.img.isAround(dir):
+		s.noteGenerated(dir, "", true)
+	case s.kind.isCopied() && !slices.ContainsFunc(s.assets, func(a *Asset) bool { return a.Optional }):
+		s.remark(render.CodeLateFiles, r.value, "matches no generated file yet, and a build will not look for later ones",
+			"generate them into a directory of their own, or before `tailor render`")
+	}
+}
+
+// isShellGlob reports whether a shell reads a glob for names in the same way. There, `.*` would match `..`.
+func isShellGlob(glob string) bool {
+	isSpecial := func(r rune) bool {
+		return !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune("_.+-*?[]", r)
+	}
+	return !strings.ContainsFunc(glob, isSpecial) && !strings.Contains(glob, "**") && glob[0] != '.'
 }

@@ -24,8 +24,10 @@ type CommandOptions struct {
 	Images string
 	// Program starts Image Customizer, by default `imagecustomizer`. It is text for a shell and is printed as it is.
 	Program string
-	// Extra are arguments for every call.
+	// Extra are arguments for every call. The names of each cell, such as `${arch}`, are filled in.
 	Extra []render.Arg
+	// Arch is the architecture as which Program runs Image Customizer, or "" if the user has not said that.
+	Arch string
 }
 
 // CallList is the result of [Commands]. Its field Calls has a [Call] for each slug, in an order in which they can run.

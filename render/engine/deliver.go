@@ -70,7 +70,14 @@ func (s delivery) deliver(
 		return nil, err
 	}
 	defer b.Close()
-	r := &Rendered{Dir: o.OutputDir, Configs: b.Configs, inputs: inputsOf(w, b, filepath.Clean), overlaps: b.Overlaps}
+	return s.deliverBundle(ctx, w, plan, b, o)
+}
+
+// deliverBundle is the second half of deliver: b is the rendered plan, and o are its options.
+func (s delivery) deliverBundle(
+	ctx context.Context, w *render.Workspace, plan *render.Plan, b *bundle.Bundle, o bundle.Options,
+) (r *Rendered, err error) {
+	r = &Rendered{Dir: o.OutputDir, Configs: b.Configs, inputs: inputsOf(w, b, filepath.Clean), overlaps: b.Overlaps}
 	want := output.Want{
 		Bundle: b, Dir: o.OutputDir, Command: s.command,
 		Full: !plan.Partial, Spared: plan.Skipped, Hidden: task.HiddenIn(ctx, w), Force: s.Force, Sync: s.Sync,

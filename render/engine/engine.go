@@ -80,7 +80,9 @@ type run struct {
 	*task.Run
 
 	sides compare.Run
-	start time.Time // minus 10 ms, because the modification times of files come from a coarser clock
+	// onlyArch, if set, is the architecture of the cells that a build takes by default.
+	onlyArch string
+	start    time.Time // minus 10 ms, because the modification times of files come from a coarser clock
 }
 
 // refuseSet reports overrides in a call that writes files which people commit.
@@ -94,7 +96,7 @@ func (s *run) refuseSet() {
 // call calls do with a new run. The error of do is that of the context, or becomes a diagnostic.
 func call[T any](ctx context.Context, o Options, do func(context.Context, *run) (T, error)) (T, Diagnostics) {
 	t := &task.Run{Options: task.Options(o), Report: diag.Report{Strict: o.Strict}}
-	s := &run{t, compare.Run{Run: t}, time.Now().Add(-10 * time.Millisecond)}
+	s := &run{Run: t, sides: compare.Run{Run: t}, start: time.Now().Add(-10 * time.Millisecond)}
 	if s.Origin.IsZero() {
 		s.Origin = Word("tailor").Span
 	}

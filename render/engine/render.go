@@ -76,10 +76,7 @@ func Render(ctx context.Context, o Options, r RenderOptions) (*Rendered, Diagnos
 	return call(ctx, o, func(ctx context.Context, s *run) (*Rendered, error) {
 		d := s.newDelivery("render", r)
 		return withPlan(ctx, s, func(w *render.Workspace, plan *render.Plan) (*Rendered, error) {
-			if limit := w.Beyond(layout.DefaultOutput); r.OutputDir+w.Settings.OutputDir == "" && limit != "" {
-				s.Report.Add(diag.New(output.CodeInTheWay, source.NewOutputPath(task.OutputDir(w)).Whole(),
-					"the link `"+layout.DefaultOutput+"` leads out of "+limit,
-					"if you made it, write `--output-dir "+task.OutputDir(w)+"`"))
+			if !d.checkOutputLink(w) {
 				return nil, nil
 			}
 			return d.deliver(ctx, w, plan, bundle.Options{
@@ -89,4 +86,16 @@ func Render(ctx context.Context, o Options, r RenderOptions) (*Rendered, Diagnos
 			})
 		})
 	})
+}
+
+// checkOutputLink reports a default output directory that is a link to a place where tailor must not write unasked.
+func (s delivery) checkOutputLink(w *render.Workspace) bool {
+	limit := w.Beyond(layout.DefaultOutput)
+	if s.OutputDir+w.Settings.OutputDir != "" || limit == "" {
+		return true
+	}
+	s.Report.Add(diag.New(output.CodeInTheWay, source.NewOutputPath(task.OutputDir(w)).Whole(),
+		"the link `"+layout.DefaultOutput+"` leads out of "+limit,
+		"if you made it, write `--output-dir "+task.OutputDir(w)+"`"))
+	return false
 }

@@ -68,6 +68,9 @@ func (s *run) plan(ctx context.Context, w *render.Workspace) (*render.Plan, erro
 			return nil, err
 		}
 	}
+	if s.onlyArch != "" {
+		s.keepArch(w, plan)
+	}
 	if k, n := s.shard(); n > 0 {
 		all := plan.Shard(k, n)
 		if len(plan.Cells) == 0 && s.OK() { // not an error: there may be more shards than cells

@@ -3,6 +3,7 @@ package output
 import (
 	"os"
 	"path/filepath"
+	"strings"
 
 	"tailor/render"
 	"tailor/render/bundle"
@@ -53,7 +54,7 @@ func (c *comparison) leaves(ch *Change, at found, same bool) bool {
 		return c.want.Sources.Has(at.info) || c.want.Overlaps && ch.listed == nil
 	}
 	isUsers := ch.listed == nil || ch.kind() == bundle.KindLink && !ch.listed.knows(at.sum)
-	if !ch.asset.Optional || !isUsers || c.willBeRemoved(ch.Path, at.err) {
+	if !ch.asset.Optional || !isUsers || c.isBuildCopy(at.sum) || c.willBeRemoved(ch.Path, at.err) {
 		return false
 	}
 	if c.isOriginal(ch.Path) {
@@ -64,6 +65,15 @@ func (c *comparison) leaves(ch *Change, at found, same bool) bool {
 			"the workspace", "remove it, or replace it with `--force`")
 	}
 	return !c.want.Force
+}
+
+// copiesName is the file in which the build script lists the SHA-256 of each generated file that it has copied into the
+// output directory.
+const copiesName = bundle.Reserved + "copies"
+
+// isBuildCopy reports whether a build has copied a file with this hash into the directory. Such a file is not the user's.
+func (c *comparison) isBuildCopy(sum string) bool {
+	return sum != "" && strings.Contains(c.buildCopies(), sum)
 }
 
 // isOriginal reports whether a path in the directory leads to the source of the asset with that path.
@@ -80,7 +90,7 @@ func (c *comparison) differs(ch *Change) {
 		c.follow(ch, ch.verdict)
 	case c.want.Record:
 		ch.old, ch.info = "", nil
-	case ch.listed != nil && ch.listed.knows(ch.old):
+	case ch.listed != nil && ch.listed.knows(ch.old), ch.asset != nil && c.isBuildCopy(ch.old):
 		ch.Status = Changed
 	case ch.listed == nil:
 		ch.Status = Foreign

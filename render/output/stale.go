@@ -135,7 +135,7 @@ func (c *comparison) stale(e bundle.Entry) *Change {
 		return nil
 	case at.err == nil && at.info.IsDir() && len(namesIn(c.root, e.Path)) > 0:
 		return nil // it goes with its last file
-	case at.err != nil || !e.Knows(at.sum):
+	case at.err != nil || !e.Knows(at.sum) && !c.isBuildCopy(at.sum):
 		ch.Status = EditedStale
 		c.warn(render.CodeEditedStale, e.Path, "is no longer rendered, but was edited: it stays",
 			"remove it yourself when nobody needs it")

@@ -22,13 +22,8 @@ import (
 	"tailor/render/output"
 )
 
-// The codes of `validate --with`: see docs/errors.md.
-const (
-	// codeRefused is a config that the command of --with does not accept.
-	codeRefused diag.Code = "T0625"
-	// codeNoProgram is a command that cannot be started.
-	codeNoProgram diag.Code = "T0708"
-)
+// codeRefused is a config that the command of --with does not accept.
+const codeRefused diag.Code = "T0625"
 
 // Parse reads the command of --with. It returns nil if it is missing or wrong.
 func Parse(s *task.Run, with render.Arg) command.Command {
@@ -56,7 +51,7 @@ func NoProgram(at source.Span, cmd command.Command, err error) diag.Diagnostic {
 	if errors.Is(err, exec.ErrNotFound) {
 		message = "cannot find the program `" + cmd[0] + "`"
 	}
-	return diag.New(codeNoProgram, at, message, "install it, or write the path of a program that can be run")
+	return diag.New(task.CodeNoProgram, at, message, "install it, or write the path of a program that can be run")
 }
 
 // Run writes the configs of a bundle into a temporary directory, runs the command of --with on each, and reports

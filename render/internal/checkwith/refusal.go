@@ -1,7 +1,6 @@
 package checkwith
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
@@ -21,7 +20,7 @@ func refusal(program string, config bundle.Config, said, end string) []diag.Diag
 	fault := func(at source.Span, text string) diag.Diagnostic {
 		message := "`" + program + "` refuses the config"
 		if text = strings.TrimSpace(text); text != "" {
-			message += ": " + short(text)
+			message += ": " + command.Shorten(text)
 		}
 		return diag.New(codeRefused, at, message, "")
 	}
@@ -48,7 +47,7 @@ func refusal(program string, config bundle.Config, said, end string) []diag.Diag
 	}
 	prints := " nothing"
 	if said != "" {
-		prints = ":\n" + short(said)
+		prints = ":\n" + command.Shorten(said)
 	}
 	slug := config.Output.Slug
 	out[0].Notes = []string{"for " + slug + " the command ended with " + end + " and printed" + prints}
@@ -66,13 +65,4 @@ func candidates(values []*yamltree.Node) []diag.Label {
 		}
 	}
 	return labels
-}
-
-// short returns the last 40 lines of a text, with at most 200 characters of each.
-func short(text string) string {
-	lines := strings.Split(text, "\n")
-	if more := len(lines) - 40; more > 0 {
-		text = "...\n" + strings.Join(lines[more:], "\n")
-	}
-	return regexp.MustCompile(`(.{200}).+`).ReplaceAllString(text, "$1...")
 }

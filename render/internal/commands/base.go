@@ -2,12 +2,14 @@ package commands
 
 import (
 	"cmp"
+	"path"
 	"strings"
 
 	"tailor/internal/ic"
 	"tailor/internal/relpath"
 	"tailor/internal/yamltree"
 	"tailor/matrix"
+	"tailor/render"
 )
 
 const baseHelp = "write `base:` with one of `path: FILE`, `ref: SLOT`, `cell: SLUG`, " +
@@ -25,8 +27,9 @@ func (c *cell) addBase() {
 		}
 	case file != nil:
 		c.call.base, c.baseAt = argPath(file.value), file.at
+		c.bases.add(file.value, c.Cell.Arch, &yamltree.Node{Span: file.at.Span})
 	case c.given(ic.FlagImage) != nil:
-		c.addCache()
+		c.addCache(yamltree.NewString(c.given(ic.FlagImage).value, yamltree.Plain, c.given(ic.FlagImage).at.Span))
 	case c.parent != nil:
 		c.addParent()
 	case base.Path != "":
@@ -37,6 +40,37 @@ func (c *cell) addBase() {
 		c.miss(ic.CodeNoBase, place(n), "the base is incomplete", baseHelp)
 	default:
 		c.addInput()
+	}
+	if n != nil && c.op.Takes(ic.FlagImageFile) {
+		c.checkHiddenInput(n)
+	}
+}
+
+// checkHiddenInput warns if the config names another base than n does, which is in `base`. The flag wins.
+func (c *cell) checkHiddenInput(n *yamltree.Node) {
+	for _, config := range c.chain.configs {
+		file, uri := ic.FieldInputFile.In(config.root), set(ic.FieldInputOCI.In(config.root), "uri")
+		release := ic.FieldInputAzureLinux.In(config.root)
+		var named render.ResolvedBase
+		switch variant, version := set(release, "variant"), set(release, "version"); {
+		case file != nil && file.Value != "":
+			named.Path = relpath.Resolve(config.dir, file.Value)
+		case uri != nil:
+			named.Image = ic.OCIImage(uri.Value)
+		case variant != nil && version != nil:
+			named.Image = ic.AzureLinuxImage(variant.Value, version.Value)
+		default:
+			continue
+		}
+		isParent := c.parent != nil && path.Base(named.Path) == c.parent.Output.ImageFile()
+		if named != c.Cell.ResolvedBase() && !isParent {
+			d := warning(ic.CodeIgnored, place(cmp.Or(file, uri, release)),
+				"the image is built from `base`, not from this `input.image`",
+				"remove `input.image` from the config, or remove `base` to build from it")
+			d.Labels = append(d.Labels, n.Label("the base that is used"))
+			c.problems = append(c.problems, d)
+		}
+		return
 	}
 }
 
@@ -71,6 +105,7 @@ func (c *cell) addInput() {
 }
 
 func (c *cell) addFile(name string, n *yamltree.Node) {
+	c.bases.add(name, c.Cell.Arch, n)
 	c.call.base, c.baseAt = c.fromRoot(name, n), place(n)
 	c.add(ic.FlagImageFile, c.call.base)
 }
@@ -104,7 +139,9 @@ func (c *cell) addCache(names ...*yamltree.Node) {
 	}
 	id := []byte(c.Cell.Arch)
 	for _, n := range names {
-		id = yamltree.AppendData(id, n)
+		if id = yamltree.AppendData(id, n); n != nil {
+			c.baseAt = place(n)
+		}
 	}
 	c.call.download = shortSum(string(id))
 }

@@ -17,7 +17,7 @@ import (
 const (
 	buildDir = ".build" // has a directory for each slug, so that calls can run at once
 	cacheDir = ".cache" // bases from registries
-	doneDir  = ".done"  // what make and ninja built each image from
+	doneDir  = ".done"  // the record of what each image was built from, and locks
 )
 
 // compressionKey is the option of an output for [ic.FlagCompression].
@@ -46,7 +46,7 @@ type cell struct {
 // fill adds the flags of the cell, and checks them.
 func (c *cell) fill() {
 	c.call.Slug = c.Output.Slug
-	c.flags = slices.DeleteFunc(slices.Clone(c.extra), c.isForOthers)
+	c.flags = slices.DeleteFunc(parseFlags(c.filledExtra()), c.isForOthers)
 	c.addBase()
 	c.addRPMSources()
 	c.addCompression()
@@ -59,6 +59,9 @@ func (c *cell) fill() {
 // finish completes the call.
 func (c *cell) finish(config *bundle.Config) {
 	c.ignoredOptions()
+	c.ignoredOutputPath()
+	c.checkSigning()
+	c.checkRunner()
 	c.addFiles(config)
 	c.addFlagFiles()
 	call := &c.call
@@ -73,8 +76,10 @@ func (c *cell) finish(config *bundle.Config) {
 	}
 	call.Args = slices.Concat(args, call.Args, []string{ic.FlagFormat, c.Output.Format, ic.FlagOutput, call.Output})
 	for _, f := range c.flags {
-		call.Args = append(call.Args, f.words...)
+		call.extra = append(call.extra, f.words...)
 	}
+	call.Args = append(call.Args, call.extra...)
+	call.isVersioned = c.op.Takes(ic.FlagConfig) && (c.Output.ImageName != "" || c.Cell.Overrides() != nil)
 }
 
 // add adds a flag, unless the extra arguments replace it.

@@ -1,5 +1,6 @@
 // Package commands makes the call of Image Customizer that builds each cell, and prints the calls for a shell, make
-// or ninja. It runs nothing.
+// or ninja. It runs nothing. build-image.sh is the script that builds one image: the files for make and ninja carry it,
+// and package build runs it.
 //
 //	b, err := bundle.Collect(w, plan, report, bundle.Options{Trees: true, Conversions: true, ForBuild: true})
 //	list := commands.New(w, plan, commands.Options{Configs: "out"}).List(b, report) // nil after an error
@@ -29,6 +30,7 @@ import (
 type Options struct {
 	Format, Configs, Images, Program string
 	Extra                            []render.Arg
+	Arch                             string
 }
 
 // Call builds one output of a cell. Its paths start at the current directory.
@@ -45,9 +47,13 @@ type Call struct {
 
 	files
 
-	fetchesOwnArch bool   // the base comes from a registry, which gives the one for the machine that asks
-	base           string // the file of the base, or ""
-	isDir          bool   // Output is a directory
+	fetchesOwnArch bool     // the base comes from a registry, which gives the one for the machine that asks
+	base           string   // the file of the base, or ""
+	isDir          bool     // Output is a directory
+	extra          []string // the arguments after `--` that are among Args
+	// isVersioned is true if the image has an `imageName`, or a param from `--set`. It must not be built from a config
+	// that was rendered with other values.
+	isVersioned bool
 }
 
 // List has the calls for a plan.
@@ -60,13 +66,17 @@ type List struct {
 
 // Planner makes the calls for a plan.
 type Planner struct {
-	w       *render.Workspace
-	plan    *render.Plan
-	options Options
-	root    string // of the workspace, absolute and without links
-	here    string // the current directory, likewise
-	extra   []flag
-	regular sync.Map // the answers of isRegular
+	w          *render.Workspace
+	plan       *render.Plan
+	options    Options
+	root       string // of the workspace, absolute and without links
+	here       string // the current directory, likewise
+	extra      []flag // before their names are filled in
+	bases      baseUsers
+	hasProgram bool // the user has named one
+	// RefuseUnsigned makes `signing` an error. Otherwise it is a warning.
+	RefuseUnsigned bool
+	regular        sync.Map // the answers of isRegular
 	// checkOnly makes no calls. Errors become warnings, and nothing is missed that a command line could add.
 	checkOnly bool
 
@@ -80,10 +90,12 @@ type Planner struct {
 // New prepares the calls for a plan.
 func New(w *render.Workspace, plan *render.Plan, o Options) *Planner {
 	o.Images = filepath.Clean(cmp.Or(o.Images, layout.DefaultImages))
-	o.Program = cmp.Or(strings.TrimSpace(o.Program), ic.Program)
+	program := strings.TrimSpace(o.Program)
+	o.Program = cmp.Or(program, ic.Program)
 	return &Planner{
 		w: w, plan: plan, options: o, root: render.WithoutLinks(w.Dir()), here: render.WithoutLinks("."),
-		extra: parseFlags(o.Extra), selected: map[string]bool{},
+		extra: parseFlags(o.Extra), selected: map[string]bool{}, hasProgram: program != "",
+		bases:  baseUsers{byPath: map[string]*baseUse{}},
 		drafts: map[string]*draft{}, waiting: map[string]render.Rendering{},
 	}
 }
@@ -157,6 +169,7 @@ func (p *Planner) report(b *bundle.Bundle, report *diag.Report) []*draft {
 		p.checkParents(&b.Configs[i], report)
 	}
 	checkSideOutputs(drafts, report)
+	p.bases.check(p.plan, report)
 	return drafts
 }
 
@@ -169,14 +182,19 @@ func (p *Planner) List(b *bundle.Bundle, report *diag.Report) *List {
 	work.Parallel(len(b.Configs), runtime.GOMAXPROCS(0), func(_, i int) { p.addDraft(&b.Configs[i]) })
 	drafts := p.parentsFirst(p.report(b, report), report)
 	report.Add(p.checkExtra()...)
+	report.Add(p.checkToolchain()...)
 	report.Add(p.ignoredSettings()...)
-	if report.HasErrors() {
-		return nil
-	}
+	p.checkDirectories(drafts, b, report)
 	list := &List{Calls: make([]Call, len(drafts)), options: p.options}
 	for i, d := range drafts {
 		list.Calls[i] = d.call
 	}
-	takeTurns(list.Calls)
+	if p.options.Format == "json" {
+		list.checkRendered(report)
+	}
+	if report.HasErrors() {
+		return nil
+	}
+	assignLocks(list.Calls)
 	return list
 }

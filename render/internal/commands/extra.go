@@ -6,6 +6,8 @@ import (
 
 	"tailor/internal/diag"
 	"tailor/internal/ic"
+	"tailor/internal/template"
+	"tailor/internal/yamltree"
 	"tailor/render"
 )
 
@@ -31,6 +33,28 @@ func parseFlags(args []render.Arg) []flag {
 		flags[len(flags)-1].words = append(flags[len(flags)-1].words, arg.Value)
 	}
 	return flags
+}
+
+// filledExtra returns the extra arguments with the names of the cell filled in. Other names stay as they are, because
+// they may be meant for Image Customizer or a wrapper.
+func (c *cell) filledExtra() []render.Arg {
+	args := slices.Clone(c.options.Extra)
+	for i, arg := range args {
+		if !template.Is(arg.Value) {
+			continue
+		}
+		names := c.Cell.OutputNames(c.Output)
+		args[i].Value = template.FillKnown(arg.Value, func(name string) (string, bool) {
+			value, faults := names.Fill(yamltree.NewString(template.Of(name), yamltree.DoubleQuoted, arg.Span), "")
+			return value.Value, len(faults) == 0
+		})
+		if args[i].Value != arg.Value && strings.ContainsFunc(args[i].Value, breaksLine) {
+			c.refuse(ic.CodeArgument, diag.Label{Span: arg.Span},
+				"with its names filled in, the argument has a line break or another control character",
+				"write the value of the param on one line")
+		}
+	}
+	return args
 }
 
 // given returns the last flag with a name among the extra arguments of the call, or nil.

@@ -19,21 +19,15 @@ import (
 
 // files are what a call reads besides its base and what the digest covers, and where it writes besides its image.
 type files struct {
-	watched  []string // a change of their sizes, times or modes builds the image again
-	made     []string // those among them that a rule of the user or another call may make
-	optional []string // those among these that need not be there
-	copies   []lateCopy
-	tools    string   // the directory of --tools-dir, or ""
-	shared   []string // directories that Image Customizer writes into, without links
-	turn     string   // names the lock of the calls that share one, or ""
+	watched   []string        // a change of their sizes, times or modes builds the image again
+	generated []generated     // a change of their content does
+	made      []string        // a rule of the user or another call may make them
+	optional  map[string]bool // true for those among them that need not be there
+	tools     string          // the directory of --tools-dir, or ""
+	shared    []string        // directories that Image Customizer writes into, without links
+	lock      string          // names the lock of the calls that share one, or ""
 
 	cache, download string // the directory for a base from a registry, and a name for that base
-}
-
-// lateCopy is a file or directory that may be made after `tailor render`, and that the config reads in its output.
-type lateCopy struct {
-	from, to string
-	isImage  bool
 }
 
 // addFiles adds the files that only the bundle knows.
@@ -53,35 +47,13 @@ func (c *cell) addFiles(config *bundle.Config) {
 		}
 	}
 	for _, u := range config.Untracked() {
-		name := c.fromHere(relpath.Resolve(c.w.Settings.BundleRoot, u.Path))
-		if packed[u.Path] || strings.ContainsFunc(name, unicode.IsControl) {
-			continue
+		switch name := c.fromHere(relpath.Resolve(c.w.Settings.BundleRoot, u.Path)); {
+		case packed[u.Path] || strings.ContainsFunc(name, unicode.IsControl):
+		case u.Generated:
+			c.addGenerated(name, u)
+		default:
+			f.watched = append(f.watched, name)
 		}
-		if slices.ContainsFunc(f.copies, func(late lateCopy) bool { return strings.HasPrefix(name, late.from+"/") }) {
-			f.made = append(f.made, name) // it is watched and copied with its directory
-			continue
-		}
-		if f.watched = append(f.watched, name); u.Generated {
-			f.made = append(f.made, name)
-		}
-		if u.Optional {
-			f.optional = append(f.optional, name)
-		}
-		if u.Copied {
-			f.copies = append(f.copies, lateCopy{name, argPath(c.options.Configs, u.Path), false})
-		}
-	}
-}
-
-// addPacked brings an image to where the config looks for it. tailor puts no file outside of the output directory.
-func (c *cell) addPacked(image string, parent bundle.Parent) {
-	switch to := argPath(relpath.Resolve(c.options.Configs, parent.Packed)); {
-	case samePath(image, to):
-	case fs.ValidPath(parent.Packed):
-		c.call.copies = append(c.call.copies, lateCopy{image, to, true})
-	default:
-		c.warn(render.CodeParentLeftOut, parent.At, "the call reads `"+to+"`, but the image is built as `"+image+"`",
-			"write a relative path that stays in the workspace")
 	}
 }
 
@@ -123,9 +95,9 @@ func (c *cell) share(dir string) {
 	}
 }
 
-// takeTurns gives one lock to all calls that are connected by shared directories. With one lock each, none can wait for
+// assignLocks gives one lock to all calls that are connected by shared directories. With one lock each, none can wait for
 // another in a circle.
-func takeTurns(calls []Call) {
+func assignLocks(calls []Call) {
 	leader := map[string]string{}
 	find := func(dir string) string {
 		for leader[dir] != "" {
@@ -142,7 +114,7 @@ func takeTurns(calls []Call) {
 	}
 	for i, c := range calls {
 		if len(c.shared) > 0 {
-			calls[i].turn = shortSum(relpath.FromHere(find(c.shared[0])))
+			calls[i].lock = shortSum(relpath.FromHere(find(c.shared[0])))
 		}
 	}
 }

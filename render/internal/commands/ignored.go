@@ -1,17 +1,23 @@
 package commands
 
 import (
+	"path"
+	"path/filepath"
+	"slices"
 	"strings"
 
 	"tailor/internal/diag"
 	"tailor/internal/ic"
+	"tailor/internal/relpath"
 	"tailor/internal/yamltree"
 	"tailor/render"
 )
 
+const signingKey = "signing"
+
 // ignored are the keys of images and fragments that would change the image, and that no call carries out.
 var ignored = []struct{ key, help string }{
-	{"signing", "the image will not be signed: sign it in a step of your own"},
+	{signingKey, "the image will not be signed: sign it in a step of your own"},
 	{"injectFiles", "run `" + ic.Program + " inject-files` in a step of your own"},
 	{"toolsDir", "prepare the directory yourself, and end the command with `-- " + ic.FlagToolsDir + " DIR`"},
 	{"toolchain", "name that version of Image Customizer with `--ic`"},
@@ -35,6 +41,39 @@ func (c *cell) ignoredOptions() {
 	}
 }
 
+// ignoredOutputPath reports an `output.image.path` that the call does not write.
+func (c *cell) ignoredOutputPath() {
+	n := c.chain.get(ic.FieldOutputFile)
+	if n == nil || n.Value == "" || c.Output.ImageName != "" && path.Base(n.Value) == c.Output.ImageFile() {
+		return
+	}
+	named := relpath.Resolve(filepath.Join(c.options.Configs, c.Cell.Image.Dir), n.Value)
+	if samePath(named, c.imageOf(c.Output)) {
+		return
+	}
+	name := strings.TrimSuffix(path.Base(strings.Trim(n.Span.Text(), `"'`)), ic.Extension(c.Output.Format))
+	c.ignore(place(n), "the image is written to the directory `"+c.options.Images+"`, not to `"+string(ic.FieldOutputFile)+"`",
+		"write `imageName: \""+name+"\"` in image.yaml to give it this name, or remove this `path`")
+}
+
+// checkSigning refuses a cell that is meant to be signed, if the planner says so. The last layer with `signing` decides.
+func (c *cell) checkSigning() {
+	if !c.RefuseUnsigned {
+		return
+	}
+	for _, l := range slices.Backward(c.Cell.Layers) {
+		document := l.Node(c.Cell.Image)
+		if set(document, signingKey) == nil {
+			continue
+		}
+		if at, isOn := settingIn(document, signingKey); isOn {
+			c.refuse(ic.CodeIgnored, at, "tailor cannot sign images, so this one would be unsigned",
+				"remove `signing`, and sign the image in a step of your own; `tailor commands` prints rules for make")
+		}
+		return
+	}
+}
+
 // ignoredSettings returns a warning for each ignored key in a layer of a selected cell.
 func (p *Planner) ignoredSettings() []diag.Diagnostic {
 	var out []diag.Diagnostic
@@ -42,20 +81,27 @@ func (p *Planner) ignoredSettings() []diag.Diagnostic {
 	for _, c := range p.plan.Cells {
 		for _, l := range c.Layers {
 			if !seen[l] {
-				seen[l], out = true, append(out, ignoredKeys(l.Node(c.Image))...)
+				seen[l], out = true, append(out, p.ignoredKeys(l.Node(c.Image))...)
 			}
 		}
 	}
 	return out
 }
 
-func ignoredKeys(document *yamltree.Node) []diag.Diagnostic {
+func (p *Planner) ignoredKeys(document *yamltree.Node) []diag.Diagnostic {
 	var out []diag.Diagnostic
 	for _, setting := range ignored {
-		if n := set(document, setting.key); n != nil && !strings.EqualFold(n.Value, "false") {
-			at := diag.Label{Span: document.Entries[document.Index(setting.key)].Key.Span}
+		if at, isOn := settingIn(document, setting.key); isOn && (setting.key != signingKey || !p.RefuseUnsigned) {
 			out = append(out, warning(ic.CodeIgnored, at, "tailor does not carry out `"+setting.key+"`", setting.help))
 		}
 	}
 	return out
+}
+
+// settingIn returns the place of a key in a document, and whether it has a value other than `false`.
+func settingIn(document *yamltree.Node, key string) (at diag.Label, isOn bool) {
+	if n := set(document, key); n == nil || strings.EqualFold(n.Value, "false") {
+		return at, false
+	}
+	return diag.Label{Span: document.Entries[document.Index(key)].Key.Span}, true
 }

@@ -3,59 +3,78 @@ package commands
 import (
 	"fmt"
 	"io"
+	"maps"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"tailor/matrix"
 )
 
-// printMake writes a file for GNU make. A slug is a phony target whose recipe is empty while its image is current, so
-// `make -n` and `make -q` give the right answer.
+// makeRecipe follows the script in a makefile.
+const makeRecipe = `export tailor_script := $(value tailor_script)
+tailor.hash := \#
+define tailor.newline
+
+
+endef
+
+# The recipe of an image is empty while the image is current, so that make -n and make -q are right.
+# Before make 4.4, $(shell) gets no exported variables, so the check passes the script line by line.
+tailor.lines := '$(subst $(tailor.newline),' ',$(tailor_script))'
+tailor.check = $(shell exec sh -c "$$(printf '%s\n' $(tailor.lines))" build-image.sh check $(tailor.$@))
+tailor.shell = $(if $(filter %bash,$(SHELL)),$(SHELL),sh)
+tailor.build = @exec $(tailor.shell) -c "$$tailor_script" build-image.sh build $(tailor.$@)
+tailor.always = $(findstring B,$(filter-out --% -I%,$(filter -%,$(MFLAGS))))
+tailor.recipe = $(if $(tailor.always),$(tailor.build),$(if $(filter current,$(tailor.check)),,$(tailor.build)))
+`
+
+// makeOptional precedes the list of generated files. Whether they are missing is decided when make runs: the makefile
+// may have been copied to a machine that has only the output directory.
+const makeOptional = `
+# A generated file needs no rule, because it may be in the output directory already. So a missing one
+# gets an empty rule, unless it may have a rule with two colons, beside which make allows no other.
+tailor.makefiles := $(foreach name,$(MAKEFILE_LIST),'$(subst ','\'',$(name))') ./*.mk
+tailor.double-colon := $(shell cat $(tailor.makefiles) 2>/dev/null | sed -n 's/^\([^:=[:cntrl:]]*\)::[^=]*$$/\1/p')
+tailor.optional = $(if $(wildcard $(tailor.file))$(filter $(tailor.file) $$%,$(tailor.double-colon)),,$(tailor.file))
+`
+
+// printMake writes a file for GNU make, in which each slug is a phony target.
 func (l *List) printMake(w io.Writer) {
 	text := strings.NewReplacer("$", "$$", "#", "$(tailor.hash)").Replace
 	file := strings.NewReplacer("$", "$$", "#", `\#`, " ", `\ `, ":", `\:`).Replace
-	arches := strings.Join(matrix.Arches, " ")
-	fmt.Fprintf(w, `%s
-tailor.hash := \#
-tailor.current = %s
-tailor.build = echo "building $$t_slug"; %s
-tailor.stale = $(or $(findstring B,$(firstword -$(MAKEFLAGS))),$(shell $(tailor.$@); $(tailor.current) || echo stale))
-tailor.recipe = $(if $(tailor.stale),@$(tailor.$@); $(tailor.build))
-
-.PHONY: %[4]s %[5]s
-%[4]s: %[5]s
-`, header, text(isCurrent), text(buildImage()), allTarget, arches)
+	const next = " \\\n  "
+	fmt.Fprintf(w, "%s\n\ndefine tailor_script\n%sendef\n%s", header, script, makeRecipe)
+	fmt.Fprintf(w, "\n.PHONY: %s %s\n%[1]s: %[2]s\n", allTarget, strings.Join(matrix.Arches, " "))
 	for _, arch := range matrix.Arches {
-		fmt.Fprintf(w, "%s:%s\n", arch, l.slugsOf(arch, " \\\n  "))
+		fmt.Fprintf(w, "%s:%s\n", arch, l.slugsOf(arch, next))
 	}
-	makers := make(map[string]string, len(l.Calls))
+	slugs, optional := map[string]string{}, map[string]bool{} // slugs is by image
 	for _, c := range l.Calls {
-		makers[c.Output] = c.Slug
-		needs, optional := []string{c.Slug + ":"}, []string{}
-		for i, name := range append([]string{c.base}, c.made...) {
-			if makers[name] != "" {
-				needs = append(needs, makers[name])
+		slugs[c.Output] = c.Slug
+		var needs []string
+		for _, name := range append([]string{c.base}, c.made...) {
+			if slugs[name] != "" {
+				needs = append(needs, slugs[name])
 			} else if name != "" && makeCanName(name) {
-				if needs = append(needs, file(name)); i > 0 {
-					optional = append(optional, fmt.Sprintf(mayBeMissing, file(name)))
+				if needs = append(needs, file(name)); name != c.base {
+					optional[name] = true
 				}
 			}
 		}
-		fmt.Fprintf(w, "\ntailor.%s = %s\n.PHONY: %[1]s\n", c.Slug, text(l.variables(c)))
-		fmt.Fprintf(w, "%s\n\t$(tailor.recipe)\n%s", strings.Join(needs, " "), strings.Join(optional, ""))
+		fmt.Fprintf(w, "\ntailor.%s = %s\n", c.Slug, text(strings.Join(l.argumentLines(c), next)))
+		fmt.Fprintf(w, ".PHONY: %s\n%s\n\t$(tailor.recipe)\n", c.Slug, strings.TrimSpace(c.Slug+": "+strings.Join(needs, next)))
 		if makeCanName(c.Output) && filepath.Clean(c.Output) != c.Slug {
 			fmt.Fprintf(w, "%s: %s ;\n", file(c.Output), c.Slug)
 		}
 	}
+	if len(optional) > 0 {
+		fmt.Fprint(w, makeOptional)
+	}
+	for _, name := range slices.Sorted(maps.Keys(optional)) {
+		fmt.Fprintf(w, "tailor.file := %s\n$(tailor.optional):\n", file(name))
+	}
 }
-
-// mayBeMissing lets make go on without a file that has no rule: it may be in the output directory. A file that is there
-// gets no such empty rule, because make allows none beside a user's rule with `::`.
-const mayBeMissing = `tailor.file := %s
-ifeq ($(wildcard $(tailor.file)),)
-%[1]s:
-endif
-`
 
 // makeCanName reports whether a path can stand in a rule. The recipe works with any path: rules name files only so that
 // those of the user can make a base or depend on an image.

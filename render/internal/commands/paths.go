@@ -2,15 +2,20 @@ package commands
 
 import (
 	"cmp"
+	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"unicode"
 
+	"tailor/internal/diag"
 	"tailor/internal/ic"
+	"tailor/internal/layout"
 	"tailor/internal/relpath"
 	"tailor/internal/view"
 	"tailor/internal/yamltree"
 	"tailor/render"
+	"tailor/render/bundle"
 )
 
 // fromRoot turns a path from the root of the workspace into one from the current directory. n names it.
@@ -18,12 +23,15 @@ func (c *cell) fromRoot(name string, n *yamltree.Node) string {
 	if c.checkOnly {
 		return name
 	}
-	if strings.ContainsFunc(name, func(r rune) bool { return unicode.IsControl(r) && r != '\t' }) {
+	if strings.ContainsFunc(name, breaksLine) {
 		c.refuse(ic.CodeArgument, place(n), "the path has a line break or another control character",
 			"write it on one line, without `|` or `>`")
 	}
 	return c.fromHere(name)
 }
+
+// breaksLine reports whether a character cannot be in a line of a makefile.
+func breaksLine(r rune) bool { return unicode.IsControl(r) && r != '\t' }
 
 // imageOf returns the path of the image of an output.
 func (p *Planner) imageOf(o render.Output) string {
@@ -48,6 +56,11 @@ func argPath(parts ...string) string {
 	return name
 }
 
+func exists(name string) bool {
+	_, err := os.Stat(name)
+	return err == nil
+}
+
 func samePath(a, b string) bool { return a == b || render.WithoutLinks(a) == render.WithoutLinks(b) }
 
 // isRegular reports whether a path from the root of the workspace is a regular file.
@@ -59,4 +72,25 @@ func (p *Planner) isRegular(name string) bool {
 		p.regular.Store(name, regular)
 	}
 	return regular == true
+}
+
+// checkDirectories refuses an image that is a directory, if its `imageName` names a directory with inputs. Each build
+// removes the earlier image first.
+func (p *Planner) checkDirectories(drafts []*draft, b *bundle.Bundle, report *diag.Report) {
+	for _, d := range drafts {
+		n := p.w.ImageOf(d.call.Slug).ImageName()
+		if !d.call.isDir || n == nil {
+			continue
+		}
+		dir := render.WithoutLinks(d.call.Output)
+		inputs := slices.Concat(relpath.Below(p.root, p.w.Sources()), relpath.Below(b.Dir, b.Files), []string{
+			render.WithoutLinks(p.options.Configs), render.WithoutLinks(cmp.Or(d.call.base, p.root)),
+		})
+		isDefault := filepath.Base(p.options.Images) == layout.DefaultImages // there, a child may read the image
+		if !isDefault && slices.ContainsFunc(inputs, func(name string) bool { return relpath.IsWithin(name, dir) }) {
+			report.AddIn(d.call.Slug, problem(ic.CodeArgument, place(n),
+				"the image would replace the directory `"+d.call.Output+"`, which has inputs of the build",
+				"choose another `imageName`, or another `--images-dir`"))
+		}
+	}
 }

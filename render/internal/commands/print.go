@@ -4,9 +4,16 @@ import (
 	"bufio"
 	"fmt"
 	"io"
+	"strings"
 
 	"tailor/internal/jsonout"
-	"tailor/internal/shell"
+)
+
+const (
+	// header is the first line of the files for make and ninja.
+	header = "# Written by `tailor commands`. Do not edit."
+	// allTarget builds all images. No slug can have this name.
+	allTarget = "tailor-all"
 )
 
 // Print writes the calls in the format of the options.
@@ -27,31 +34,13 @@ func (l *List) Print(w io.Writer) error {
 	return b.Flush()
 }
 
-// printShell writes a script. The calls get no input: that would be the rest of a script that comes from a pipe.
-func (l *List) printShell(w io.Writer) {
-	fmt.Fprintln(w, "set -e")
-	if len(l.Calls) > 0 { // if Image Customizer made the directory, it would belong to root
-		fmt.Fprintln(w, "mkdir -p", shell.Quote(argPath(l.options.Images, buildDir)))
-	}
+// slugsOf returns the slugs of an architecture, each after a separator.
+func (l *List) slugsOf(arch, separator string) string {
+	var out strings.Builder
 	for _, c := range l.Calls {
-		for _, step := range l.before(c) {
-			fmt.Fprintln(w, step)
-		}
-		if c.isDir { // Image Customizer would keep the files of an earlier build
-			fmt.Fprintln(w, discard(shell.Quote(c.Output)))
-		}
-		if after := l.handBack(c); after != "" {
-			fmt.Fprintf(w, "%s </dev/null || { t_status=$?; %s; exit $t_status; }\n%[2]s\n", l.command(c), after)
-		} else {
-			fmt.Fprintln(w, l.command(c), "</dev/null")
+		if c.Arch == arch {
+			out.WriteString(separator + c.Slug)
 		}
 	}
-}
-
-// command returns a call as text for a shell.
-func (l *List) command(c Call) string { return l.options.Program + " " + shell.Join(c.Args) }
-
-// discard returns a command that removes an image. A directory of root can only be renamed.
-func discard(quoted string) string {
-	return "rm -rf " + quoted + " 2>/dev/null || mv " + quoted + " " + quoted + ".old.$$"
+	return out.String()
 }

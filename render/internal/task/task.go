@@ -12,8 +12,13 @@ import (
 	"tailor/render/output"
 )
 
-// CodeUsage is a wrong option, or a wrong command line.
-const CodeUsage diag.Code = "T0606"
+// The codes that several commands report.
+const (
+	// CodeUsage is a wrong option, or a wrong command line.
+	CodeUsage diag.Code = "T0606"
+	// CodeNoProgram is a command that cannot be started.
+	CodeNoProgram diag.Code = "T0708"
+)
 
 // Options are those of package engine, which explains them.
 type Options struct {

@@ -1,0 +1,101 @@
+package build
+
+import (
+	"cmp"
+	"context"
+	"io"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"syscall"
+
+	"tailor/internal/command"
+	"tailor/internal/diag"
+	"tailor/internal/source"
+	"tailor/render"
+	"tailor/render/internal/commands"
+	"tailor/render/output"
+)
+
+// logDir is the default directory of the logs, below that of the images.
+const logDir = ".logs"
+
+// check asks the script whether an image is current.
+func (b *builder) check(ctx context.Context, c commands.Call) bool {
+	said, _ := exec.CommandContext(ctx, "sh", commands.ShellArgs(b.list, c, commands.ModeCheck)...).Output()
+	return string(said) == "current\n"
+}
+
+// build runs the script, and writes what it prints into the log of the call. When the context ends, it waits until the
+// script has removed the unfinished image.
+func (b *builder) build(ctx context.Context, c commands.Call) error {
+	log, err := os.OpenFile(b.logFile(c.Slug), os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
+	if err != nil {
+		return err
+	}
+	defer log.Close()
+	cmd := exec.CommandContext(ctx, "sh", commands.ShellArgs(b.list, c, commands.ModeBuild)...)
+	if cmd.Stdout = log; b.Log != nil && b.Jobs <= 1 {
+		cmd.Stdout = io.MultiWriter(log, b.Log)
+	}
+	cmd.Stderr = cmd.Stdout
+	if hasTerminal() {
+		// The script stays in the foreground, where sudo can ask for a password, and Ctrl-C reaches every process.
+		cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
+	} else {
+		command.InGroup(cmd) // a CI service may signal tailor alone
+	}
+	if err := cmd.Run(); cmd.ProcessState == nil || !cmd.ProcessState.Success() {
+		return err
+	}
+	return nil
+}
+
+// hasTerminal reports whether the process has a controlling terminal.
+func hasTerminal() bool {
+	tty, err := os.Open("/dev/tty")
+	if err == nil {
+		tty.Close()
+	}
+	return err == nil
+}
+
+// makeDirectories makes the directories for the images and the logs. If the one for the images is new, git ignores it.
+func (b *builder) makeDirectories() bool {
+	_, missing := os.Lstat(b.Images)
+	for _, dir := range []string{b.Images, filepath.Dir(b.logFile("any"))} {
+		if err := os.MkdirAll(dir, 0o777); err != nil {
+			b.report.Add(diag.New(output.CodeWrite, source.NewOutputPath(dir).Whole(),
+				"cannot create `"+dir+"`: "+diag.Cause(err), "name a directory that you can write to with `--images-dir`"))
+			return false
+		}
+	}
+	if missing != nil {
+		_ = os.WriteFile(filepath.Join(b.Images, ".gitignore"), []byte("*\n"), 0o666) //nolint:gosec // the umask decides
+	}
+	return true
+}
+
+func (b *builder) logFile(slug string) string {
+	return filepath.Join(cmp.Or(b.Logs, filepath.Join(b.Images, logDir)), slug+".log")
+}
+
+func (b *builder) readLog(slug string) []byte {
+	text, _ := os.ReadFile(b.logFile(slug)) // there is none if the script did not start
+	return text
+}
+
+// sizeOf returns the size of an image, which may be a directory, and whether it exists.
+func sizeOf(image string) (size int64, exists bool) {
+	if _, err := os.Stat(image); err != nil {
+		return 0, false
+	}
+	_ = filepath.Walk(render.WithoutLinks(image), func(_ string, info fs.FileInfo, err error) error {
+		if err == nil && info.Mode().IsRegular() { // a part may belong to root
+			size += info.Size()
+		}
+		return nil
+	})
+	return size, true
+}

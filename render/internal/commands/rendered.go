@@ -1,0 +1,35 @@
+package commands
+
+import (
+	"os"
+	"path/filepath"
+
+	"tailor/internal/diag"
+	"tailor/internal/ic"
+	"tailor/internal/source"
+	"tailor/render/bundle"
+)
+
+// checkRendered refuses versioned calls whose configs were rendered from other values. It is for the format `json`: the
+// other formats check this when they run.
+func (l *List) checkRendered(report *diag.Report) {
+	name := filepath.Join(l.options.Configs, bundle.ManifestName)
+	text, err := os.ReadFile(name)
+	if err != nil { // nothing is rendered yet
+		return
+	}
+	manifest, _ := bundle.ParseManifest(text) // `tailor render` reports a damaged one
+	digests := map[string]string{}
+	for _, e := range manifest.Files {
+		if e.ConfigEntry != nil {
+			digests[e.Slug] = e.Digest
+		}
+	}
+	for _, c := range l.Calls {
+		if rendered := digests[c.Slug]; c.isVersioned && rendered != "" && rendered != c.Digest {
+			report.AddIn(c.Slug, diag.New(ic.CodeArgument, source.NewOutputPath(name).Whole(),
+				"the configs in `"+l.options.Configs+"` were rendered from other sources or with another `--set`",
+				"run `tailor render` first, with the same `--set` as this command"))
+		}
+	}
+}
