@@ -31,8 +31,14 @@ func (s *run) build(ctx context.Context) error {
 	s.noteIgnoredFlags()
 	var results []engine.BuildResult
 	results, s.found = engine.Build(ctx, s.options(), o)
-	if ctx.Err() == nil && results != nil && !s.is("quiet") {
+	switch {
+	case ctx.Err() != nil:
+		s.remark("interrupted; unfinished images were removed")
+	case s.is("quiet"):
+	case len(results) > 0:
 		s.remark(buildSummary(results))
+	case s.ok():
+		s.remark("no image to build")
 	}
 	return nil
 }
@@ -62,7 +68,7 @@ func (s *run) noteIgnoredFlags() {
 // printImage prints the line of an image.
 func (s *run) printImage(r engine.BuildResult) {
 	name := r.Output
-	if !strings.HasPrefix(filepath.Base(name), r.Slug) {
+	if s.is("dry-run") && !strings.HasPrefix(filepath.Base(name), r.Slug) {
 		name += "  (" + r.Slug + ")"
 	}
 	size, took := "", ""
@@ -74,8 +80,10 @@ func (s *run) printImage(r engine.BuildResult) {
 	}
 	switch {
 	case r.State == engine.ImageOutdated:
-		fmt.Fprintf(s.out, "%-25s  %s\n", "would build", name)
+		fmt.Fprintf(s.out, "%-11s  %s\n", "would build", name)
 	case s.is("quiet"):
+	case s.is("dry-run"):
+		fmt.Fprintf(s.out, "%-11s  %s\n", r.State, name)
 	case r.State != engine.ImageBuilding:
 		fmt.Fprintf(s.out, "%-7s %9s %7s  %s\n", r.State, size, took, name)
 	case !isTerminal(s.streams.Err) && !s.is("verbose"): // else the status line or the log says so

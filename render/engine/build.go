@@ -70,7 +70,7 @@ const (
 )
 
 // Build renders the selected cells and their parents, and runs Image Customizer for each image that is not current,
-// parents first. It returns a result for each image, also if a build fails. When the context ends, Build stops the
+// parents first. It returns a result for each image, also if one fails. When the context ends, Build stops the
 // running builds and removes their unfinished images.
 func Build(ctx context.Context, o Options, b BuildOptions) ([]BuildResult, Diagnostics) {
 	options := build.Options{

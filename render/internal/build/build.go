@@ -87,9 +87,10 @@ func Run(ctx context.Context, list *commands.List, o Options, report *diag.Repor
 	if o.DryRun || b.count(Outdated) == 0 {
 		return b.results
 	}
-	if b.findProgram(ctx) && b.makeDirectories() {
-		b.buildOutdated(ctx)
+	if !b.findProgram(ctx) || !b.makeDirectories() {
+		return nil
 	}
+	b.buildOutdated(ctx)
 	for i, r := range b.results {
 		if r.State == Outdated {
 			b.results[i].State = NotStarted

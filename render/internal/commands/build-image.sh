@@ -6,6 +6,7 @@
 # MODE is "check" to print "current" if the image is up to date, "update" to build it if it is
 # not, or "build" to build it in any case. PROGRAM is text for a shell. No path has a line break.
 set -eu # bash 3.2 ignores -e for loops and subshells, so these are followed by "|| exit"
+[ -z "${ZSH_VERSION-}" ] || emulate sh # make runs this script in its SHELL
 [ "$1" = check ] || environment=$(export -p)
 unset CDPATH
 IFS="
@@ -36,7 +37,7 @@ while [ "$1" != -- ]; do
   --cache) cache=$2 download=$3; shift ;;   # DIR NAME: the cache for a base from a registry
   --lock) lock=$2 ;;                        # NAME: builds with the same lock run one at a time
   --own) owned=$owned$2$IFS ;;              # DIR: sudo fills it, and the user gets it afterwards
-  *) echo "$0: unknown option $1" >&2; exit 2 ;;
+  *) echo "$slug: unknown option $1" >&2; exit 2 ;;
   esac
   shift 2
 done
@@ -72,6 +73,7 @@ inputs() (
   checksum "*repodata" $generated # Image Customizer writes repodata into a directory of RPMs
   checksum "" $copied
   for path in $globs; do checksum_dir "${path%/*}" "${path##*/}" ""; done
+  exit 0
 )
 
 # stamp_dir DIR [EXPRESSION] prints the size, time and mode of each file that find accepts.
@@ -223,7 +225,7 @@ remove_image
 printf %s "$copies" | while read -r how && read -r from && read -r to && read -r glob; do
   copy_files "$images" "$configs" "$how" "$from" "$to" "$glob" || exit
 done || exit
-before=$(inputs) || :
+before=$(inputs)
 run "$program" "$@" </dev/null 8>&- 9>&- || exit
 check_digest "$slug" "$digest" "$configs" "$versioned" || exit # another render may have come between
 [ -z "$cache" ] || touch "$mark"

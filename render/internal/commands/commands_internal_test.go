@@ -8,16 +8,16 @@ import (
 	"testing"
 )
 
-func TestTakeTurns(t *testing.T) {
+func TestAssignLocks(t *testing.T) {
 	t.Parallel()
 	list := make([]Call, 5)
 	for i, dirs := range []string{"/a", "/b", "/b /a", "/c", ""} {
 		list[i].shared = strings.Fields(dirs)
 	}
-	takeTurns(list)
+	assignLocks(list)
 	for i, want := range []bool{true, true, true, false, false} {
-		if c := list[i]; (c.turn == list[0].turn) != want || (c.turn == "") != (len(c.shared) == 0) {
-			t.Errorf("%v has the lock %q, and /a has %q", c.shared, c.turn, list[0].turn)
+		if c := list[i]; (c.lock == list[0].lock) != want || (c.lock == "") != (len(c.shared) == 0) {
+			t.Errorf("%v has the lock %q, and /a has %q", c.shared, c.lock, list[0].lock)
 		}
 	}
 }
@@ -28,41 +28,60 @@ func TestArchGuard(t *testing.T) {
 	if other == "" {
 		t.Skip("no image has this architecture")
 	}
+	const both = "both"
 	for _, tt := range []struct{ program, env, builds string }{
-		{"ic", "", own},
-		{"ic", "TAILOR_IC_ARCH=" + other, other},
-		{"ic", "DOCKER_DEFAULT_PLATFORM=linux/" + other, own},
+		{"imagecustomizer", "", own},
+		{"sudo -E /opt/bin/imagecustomizer", "", own},
+		{"imagecustomizer", "TAILOR_IC_ARCH=" + other, other},
+		{"imagecustomizer", "DOCKER_DEFAULT_PLATFORM=linux/" + other, own},
+		{`docker run -v "$PWD:/ws" ic`, "", own},
+		{"docker run ic", "DOCKER_HOST=unix:///run/docker.sock", own},
 		{"docker run ic", "DOCKER_DEFAULT_PLATFORM=linux/" + other, other},
 		{"podman run --platform linux/" + other + " ic", "", other},
 		{"qemu-" + machines[other] + " ic", "", other},
+		{"./wrapper", "TAILOR_IC_ARCH=" + own, own},
+		{"./wrapper", "", both},
+		{"ssh builder imagecustomizer", "", both},
+		{"docker run $FLAGS ic", "", both},
+		{"docker --context remote run ic", "", both},
+		{"docker run ic", "DOCKER_HOST=ssh://builder", both},
 	} {
 		for arch := range machines {
-			l := List{options: Options{Program: tt.program}}
-			steps := l.before(Call{Arch: arch, fetchesOwnArch: true})
-			cmd := exec.CommandContext(t.Context(), "sh", "-ec", strings.Join(steps, "\n"))
+			cmd := exec.CommandContext(t.Context(), "sh", "-ec",
+				scriptFunction("check_arch")+"check_arch slug "+arch+" "+runnerOf(tt.program))
 			cmd.Env = append(strings.Fields(tt.env), "PATH="+os.Getenv("PATH"))
-			if said, err := cmd.CombinedOutput(); (err == nil) != (arch == tt.builds) {
+			if said, err := cmd.CombinedOutput(); (err == nil) != (arch == tt.builds || tt.builds == both) {
 				t.Errorf("%+v for %s: %v %s", tt, arch, err, said)
 			}
 		}
 	}
 }
 
-func TestHandBack(t *testing.T) {
+func TestFilledByRoot(t *testing.T) {
 	t.Parallel()
 	for _, tt := range []struct {
 		program string
 		call    Call
 		want    string
 	}{
-		{"sudo ic", Call{Output: "images/pxe", isDir: true}, " images/pxe "},
-		{"/bin/sudo ic", Call{files: files{cache: "images/.cache"}}, " images/.cache "},
+		{"sudo ic", Call{Output: "images/pxe", isDir: true}, "images/pxe"},
+		{"/bin/sudo ic", Call{files: files{cache: "images/.cache"}}, "images/.cache"},
 		{"sudo ic", Call{files: files{cache: "/var/cache"}}, ""},
 		{"ic", Call{Output: "images/pxe", isDir: true}, ""},
 	} {
 		l := List{options: Options{Program: tt.program, Images: "images"}}
-		if got := l.handBack(tt.call); !strings.Contains(got, tt.want) || (got == "") != (tt.want == "") {
+		if got := strings.Join(l.filledByRoot(tt.call), " "); got != tt.want {
 			t.Errorf("%+v: got %q", tt, got)
+		}
+	}
+}
+
+// TestScriptCanBeQuoted holds what the files for make and ninja assume of the script.
+func TestScriptCanBeQuoted(t *testing.T) {
+	t.Parallel()
+	for _, text := range []string{"'", "\\\n", "\t", "\ndefine", "\nendef"} {
+		if strings.Contains(script, text) {
+			t.Errorf("the script has %q", text)
 		}
 	}
 }

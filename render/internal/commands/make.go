@@ -11,7 +11,8 @@ import (
 	"tailor/matrix"
 )
 
-// makeRecipe follows the script in a makefile.
+// makeRecipe follows the script in a makefile. The shell of make evaluates the script itself, which saves a process for
+// each image. See BenchmarkCurrent.
 const makeRecipe = `export tailor_script := $(value tailor_script)
 tailor.hash := \#
 define tailor.newline
@@ -22,9 +23,8 @@ endef
 # The recipe of an image is empty while the image is current, so that make -n and make -q are right.
 # Before make 4.4, $(shell) gets no exported variables, so the check passes the script line by line.
 tailor.lines := '$(subst $(tailor.newline),' ',$(tailor_script))'
-tailor.check = $(shell exec sh -c "$$(printf '%s\n' $(tailor.lines))" build-image.sh check $(tailor.$@))
-tailor.shell = $(if $(filter %bash,$(SHELL)),$(SHELL),sh)
-tailor.build = @exec $(tailor.shell) -c "$$tailor_script" build-image.sh build $(tailor.$@)
+tailor.check = $(shell set -- check $(tailor.$@); eval "$$(printf '%s\n' $(tailor.lines))")
+tailor.build = @set -- build $(tailor.$@); eval "$$tailor_script"
 tailor.always = $(findstring B,$(filter-out --% -I%,$(filter -%,$(MFLAGS))))
 tailor.recipe = $(if $(tailor.always),$(tailor.build),$(if $(filter current,$(tailor.check)),,$(tailor.build)))
 `
