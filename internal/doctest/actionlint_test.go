@@ -123,7 +123,7 @@ func TestActionlintMatrix(t *testing.T) {
 			t.Errorf("%s: actionlint does not say %q:\n%s", use, want, said)
 		}
 	}
-	if said := l.lint(strings.Replace(page, "command: render", "commnad: render", 1)); !strings.Contains(said, `input "commnad" is not defined`) {
+	if said := l.lint(strings.Replace(page, "command: matrix", "commnad: matrix", 1)); !strings.Contains(said, `input "commnad" is not defined`) {
 		t.Errorf("actionlint does not see the action:\n%s", said)
 	}
 }

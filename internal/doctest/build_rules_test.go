@@ -58,7 +58,7 @@ func newRules(t *testing.T, program string) *build {
 	b.put("Makefile", pageBlocks(t, buildStep, "makefile", 2)[0]+"gateway/agent: agent.c\n\tcp $< $@\n")
 	b.put("build.ninja", "include images.ninja\nrule cp\n  command = cp $in $out\nbuild gateway/agent: cp agent.c\n")
 	b.put("make.sh", `make "$@"`)
-	b.put("ninja.sh", strings.TrimSpace(pageBlocks(t, buildStep, "sh", 2)[1])+` "$@"`)
+	b.put("ninja.sh", strings.TrimSpace(pageBlocks(t, buildStep, "sh", 3)[1])+` "$@"`)
 	b.edit("Makefile", "' >", "' -- $(FLAGS) >")
 	b.edit("ninja.sh", "' >", "' -- $FLAGS >")
 	return b

@@ -93,7 +93,7 @@ var rebuilds = []struct{ kind, change, want string }{
 // TestRebuilds runs the recipes of docs/how-to/build-step.md, with a stand-in for Image Customizer.
 func TestRebuilds(t *testing.T) {
 	t.Parallel()
-	for program, recipe := range map[string]string{"make": "make -j2", "ninja": pageBlocks(t, buildStep, "sh", 2)[1]} {
+	for program, recipe := range map[string]string{"make": "make -j2", "ninja": pageBlocks(t, buildStep, "sh", 3)[1]} {
 		t.Run(program, func(t *testing.T) {
 			t.Parallel()
 			b := newBuild(t, program)
@@ -135,12 +135,23 @@ func TestRebuilds(t *testing.T) {
 	}
 }
 
+// TestBuildStepTailor runs the first line of the page, and the container line of docs/reference/build.md.
+func TestBuildStepTailor(t *testing.T) {
+	t.Parallel()
+	b := newBuild(t)
+	b.setenv("TAILOR_IC_ARCH", "amd64")
+	amd64 := b.slugs("-s arch=amd64")
+	b.expect(pageBlocks(t, buildStep, "sh", 3)[0], 0, amd64)
+	b.expect(pageBlocks(t, "docs/reference/build.md", "sh", 1)[0]+"tailor build", 0, amd64)
+	b.images(b)
+}
+
 // TestBuildStepLoops runs the line that builds every image, and the check of
 // docs/how-to/check-with-image-customizer.md.
 func TestBuildStepLoops(t *testing.T) {
 	t.Parallel()
 	b := newBuild(t)
-	build := pageBlocks(t, buildStep, "sh", 2)[0]
+	build := pageBlocks(t, buildStep, "sh", 3)[2]
 	var steps []ciStep
 	parseYAML(t, pageBlocks(t, "docs/how-to/check-with-image-customizer.md", "yaml", 1)[0], &steps)
 	check, amd64 := steps[0].Run, b.slugs("-s arch=amd64")

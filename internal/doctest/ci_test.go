@@ -86,6 +86,9 @@ func (b *build) action(with, known map[string]string) (printed string, ok bool) 
 			inputs["inputs."+name] = filled(b.t, value, known)
 		}
 	}
+	if inputs["inputs.command"] == "" { // the `if` of the last step
+		return "", true
+	}
 	last := a.Runs.Steps[len(a.Runs.Steps)-1]
 	in := b.with(nil)
 	for name, value := range last.Env {
@@ -95,7 +98,8 @@ func (b *build) action(with, known map[string]string) (printed string, ok bool) 
 }
 
 // TestPipelineGitHub runs the workflow of docs/how-to/ci-github.md, with a stand-in for Image Customizer: for a pull
-// request, for all cells, with several cells in a job, and after a broken main. The jobs have no history.
+// request, for all cells, for a first commit, with several cells in a job, and after a broken main. The jobs have
+// no history.
 func TestPipelineGitHub(t *testing.T) {
 	t.Parallel()
 	var workflow struct {
@@ -114,20 +118,26 @@ func TestPipelineGitHub(t *testing.T) {
 	for _, tt := range []struct{ name, args, selection, fault string }{
 		{"pull request", "--changed-since HEAD^", "edition=pro", ""},
 		{"push", "", "arch=amd64,arm64", ""},
+		{"first push", "", "arch=amd64,arm64", ""},
 		{"shards", "--shards 3 --changed-since HEAD^", "edition=pro", ""},
 		{"repair", "--shards 2 --changed-since HEAD^", "arch=amd64,arm64", ": ]"},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			t.Parallel()
 			first := newBuild(t, "bash", "git")
-			first.pullRequest(tt.fault)
+			isFirst := tt.name == "first push"
+			if isFirst {
+				first.run("git init -q && git add . && git commit -q -m one")
+			} else {
+				first.pullRequest(tt.fault)
+			}
 			first.setenv("GITHUB_OUTPUT", first.path("output"))
 			first.setenv("GITHUB_STEP_SUMMARY", first.path("summary"))
-			first.github(check.Steps, map[string]string{event: tt.args})
-			if tt.fault == "" && !strings.Contains(first.read("summary"), "gateway-professional") {
+			first.github(check.Steps, map[string]string{event: tt.args, "github.run_number": "42"})
+			if tt.fault == "" && !isFirst && !strings.Contains(first.read("summary"), "gateway-professional") {
 				t.Errorf("the summary does not show the change:\n%s", first.read("summary"))
 			}
-			first.run("tailor render -q")
+			first.run("test -s report.html && tailor render -q --set version=1.0.42 && grep -rq VERSION=1.0.42 out")
 			var made []string
 			for _, entry := range include(t, first.read("output")) {
 				known := map[string]string{}
@@ -182,10 +192,10 @@ func TestPipelineAzure(t *testing.T) {
 	parseYAML(t, pageBlocks(t, "docs/how-to/ci-azure.md", "yaml", 1)[0], &pipeline)
 	first := newBuild(t, "bash")
 	first.run("tailor export -q --output-dir configs")
-	first.run("tailor render -q")
+	first.run("tailor render -q --set version=1.0.42")
 	printed := ""
 	for _, s := range pipeline.Jobs[0].Steps {
-		printed = first.bash(s.Bash)
+		printed = first.bash(strings.ReplaceAll(s.Bash, "$(Build.BuildId)", "42"))
 	}
 
 	var legs map[string]map[string]string
@@ -223,11 +233,13 @@ func TestPipelineGitLab(t *testing.T) {
 	}
 	parseYAML(t, strings.Join(pageBlocks(t, "docs/how-to/ci-gitlab.md", "yaml", 2), ""), &jobs)
 	b := newBuild(t, "bash")
+	b.setenv("CI_PIPELINE_IID", "42 it's $(x)")
 	b.bash(strings.Join(jobs["cells"].Script, "\n"))
 	parseYAML(t, b.read("matrix.yml"), &jobs)
 	for _, variables := range jobs[jobs["build"].Extends].Parallel.Matrix {
 		b.with(variables).bash(strings.Join(jobs["build"].Script, "\n"))
 	}
+	b.run(`grep -qF "VERSION=1.0.$CI_PIPELINE_IID" artifacts/gateway_*`)
 	if diff := cmp.Diff(sorted(b.slugs()), sorted(b.images(b))); diff != "" {
 		t.Errorf("other images than expected (-want +got):\n%s", diff)
 	}
@@ -264,6 +276,7 @@ func TestFanOut(t *testing.T) {
 		{"github, changed", "--format github", changed},
 		{"github, changed shards", "--format github --shards 3", changed},
 		{"github, quoted", "--format github", quoted},
+		{"github, a version", "--format github", `--set "version=1 it's \$(x) \${y}"`},
 		{"ado, quoted shards", "--format ado --shards 3", quoted},
 	}
 	for _, tt := range tests {

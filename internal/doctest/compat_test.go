@@ -152,6 +152,22 @@ func TestCompatRecord(t *testing.T) {
 	})
 }
 
+// TestCompatBuilds has images that a release built with make. Its makefile goes on working, and its records cause at
+// most one more build.
+func TestCompatBuilds(t *testing.T) {
+	t.Parallel()
+	eachRelease(t, func(r release) {
+		if _, err := exec.LookPath("make"); err != nil || r.isBefore("c01ae38") {
+			return
+		}
+		const build = "tailor build hub_home_amd64_cosi --ic 'sh ic'"
+		r.run(0, "cd ../built && export TZ=UTC0 && touch -t 202601010000 base/* artifacts/*.cosi && cp -Rp . ../changed")
+		r.run(0, "cd ../built && tailor render && make -f images.mk && test ! -e log")
+		r.run(0, "cd ../built && "+build+" && "+build+" && test $(wc -l <log) = 1")
+		r.run(0, "cd ../changed && echo newer >base/amd64.vhdx && "+build+" && grep newer artifacts/*.cosi")
+	})
+}
+
 func TestCompatJSON(t *testing.T) {
 	t.Parallel()
 	eachRelease(t, func(r release) {

@@ -145,7 +145,7 @@ func (d *docRun) console(block string) string {
 		out.WriteString(line)
 		cmd := exec.Command("sh", "-c", command)
 		cmd.Dir = d.dir
-		cmd.Env = append(gitAlone(d.dir), "NO_COLOR=1")
+		cmd.Env = append(gitAlone(d.dir), "NO_COLOR=1", "TAILOR_IC_ARCH=amd64", "TAILOR_IC_CMD=") // on any machine
 		printed, err := cmd.CombinedOutput()
 		if exit := (*exec.ExitError)(nil); err != nil && !errors.As(err, &exit) {
 			d.t.Fatal(err)

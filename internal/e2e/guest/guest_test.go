@@ -25,7 +25,8 @@ import (
 	"tailor/internal/long"
 )
 
-// TestWholeImages has testdata/job.sh run the Makefile of the manual several times, and reads what it built.
+// TestWholeImages has testdata/job.sh run the Makefile of the manual and `tailor build` several times, and reads what
+// they built.
 func TestWholeImages(t *testing.T) {
 	long.Test(t)
 	guest := os.Getenv("TAILOR_GUEST")
@@ -44,6 +45,10 @@ func TestWholeImages(t *testing.T) {
 		"unchanged": {},
 		"generated": {app: "app north hello TWO"},
 		"neighbour": {core: "core north goodbye", disk: "core north goodbye", app: "app north goodbye TWO"},
+
+		"built":           {"core-1.2.3.raw": "core core=1.2.3", "app-1.2.3.raw": "app core=1.2.3 app=1.2.3"},
+		"built-again":     {},
+		"made-afterwards": {},
 	} {
 		if diff := cmp.Diff(want, built(t, filepath.Join(seen, round))); diff != "" {
 			t.Errorf("the images of round %q (-want +got):\n%s", round, diff)
@@ -65,6 +70,7 @@ func job(t *testing.T) string {
 	check(t, os.WriteFile(dir+"/bin/imagecustomizer", read(t, ic), 0o755))
 	check(t, os.WriteFile(dir+"/job.sh", read(t, "testdata/job.sh"), 0o644))
 	check(t, txtar.Write(txtar.Parse(read(t, "testdata/workspace.txtar")), dir+"/workspace"))
+	check(t, txtar.Write(txtar.Parse(read(t, "testdata/versioned.txtar")), dir+"/versioned"))
 
 	block := regexp.MustCompile("(?s)```makefile\n(.*?)```").FindSubmatch(read(t, "../../../docs/how-to/build-step.md"))
 	if block == nil {

@@ -65,14 +65,14 @@ inputs() (
   echo "$digest $call"
   [ -z "$base" ] || stat -L $format "$stamp" "$base"
   set --
-  for path in $watched; do
-    if [ -d "$path" ]; then stamp_dir "$path" -name "*repodata" -prune -o; else set -- "$@" "$path"; fi
+  for entry in $watched; do
+    if [ -d "$entry" ]; then stamp_dir "$entry" -name "*repodata" -prune -o; else set -- "$@" "$entry"; fi
   done
   [ $# = 0 ] || stat -L $format "$stamp $bits" "$@"
   [ -z "$tools" ] || stamp_tools
   checksum "*repodata" $generated # Image Customizer writes repodata into a directory of RPMs
   checksum "" $copied
-  for path in $globs; do checksum_dir "${path%/*}" "${path##*/}" ""; done
+  for entry in $globs; do checksum_dir "${entry%/*}" "${entry##*/}" ""; done
   exit 0
 )
 
@@ -96,9 +96,9 @@ stamp_tools() (
 checksum() {
   skip=$1
   shift
-  for path; do
+  for entry; do
     shift
-    if [ -d "$path" ]; then checksum_dir "$path" . "$skip"; else set -- "$@" "$path"; fi
+    if [ -d "$entry" ]; then checksum_dir "$entry" . "$skip"; else set -- "$@" "$entry"; fi
   done
   [ $# = 0 ] || { cksum "$@" | cut -d " " -f 1,2; stat -L "$format" "$bits" "$@"; }
 }
@@ -196,11 +196,11 @@ run() (
 remove_image() { rm -rf "$image" 2>/dev/null || mv "$image" "$image.old.$$"; }
 
 finish() {
-  status=$?
+  result=$?
   trap "" HUP INT TERM
-  printf %s "$owned" | while read -r path; do sudo -n chown -hR "$(id -u):$(id -g)" "$path" 2>/dev/null || :; done
-  [ "$status" = 0 ] || remove_image
-  exit "$status"
+  printf %s "$owned" | while read -r entry; do sudo -n chown -hR "$(id -u):$(id -g)" "$entry" 2>/dev/null || :; done
+  [ "$result" = 0 ] || remove_image
+  exit "$result"
 }
 
 echo "building $slug"

@@ -35,12 +35,12 @@ unpack() {
 	sudo debugfs -R "rdump / $2" "/tmp/raw?offset=$offset"
 }
 
-# round NAME runs make, and unpacks the images that it wrote.
+# round NAME [COMMAND] runs a command, by default make, and unpacks the images that it wrote.
 round() {
 	echo "== $1 (${SECONDS}s)"
 	mkdir -p "$seen/$1"
 	touch /tmp/before
-	make -j2
+	${2:-make -j2}
 	for image in artifacts/*; do
 		[[ ! $image -nt /tmp/before ]] || unpack "$image" "$seen/$1/${image##*/}"
 	done
@@ -58,6 +58,17 @@ round generated
 echo goodbye >core/scripts/greeting
 round neighbour
 rm -rf artifacts
+
+cd ../versioned
+cp ../workspace/tiny.raw .
+sed '/^app\/dist/,$d; s/tailor render/& --set version=1.2.3/; s/tailor commands/& --set version=1.2.3/' \
+	../workspace/Makefile >Makefile
+export TAILOR_IC_CMD='sudo imagecustomizer'
+round built 'tailor build -j2 --set version=1.2.3'
+round built-again 'tailor build -j2 --set version=1.2.3'
+round made-afterwards
+rm -rf artifacts
+cd ../workspace
 
 echo "== beside (${SECONDS}s)"
 sed '1,/^config:/d' core/image.yaml >core/config.yaml

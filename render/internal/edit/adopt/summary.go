@@ -158,7 +158,7 @@ func (im *Import) remarks(dryRun bool) []string {
 		out = append(out, "`render.bundleRoot` becomes `"+im.Settings.BundleRoot+
 			"`, so `tailor render` writes the configs of all images to other paths")
 	}
-	out = append(out, "`tailor commands` needs a base in each image.yaml, such as `base: { path: ../base.vhdx }`")
+	out = append(out, "`tailor build` needs an `input.image` in each config, or a `base` in image.yaml")
 	slices.Sort(flags)
 	if dryRun {
 		out = append(out, slices.Compact(flags)...)
