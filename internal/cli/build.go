@@ -52,6 +52,15 @@ func (s *run) jobs() int {
 	return int(n)
 }
 
+// buildFlagHelp returns the help about `tailor build --output-dir`, or "" for another flag or command. The original tailor
+// wrote the images there.
+func (s *run) buildFlagHelp(t typedFlag) string {
+	if s.cmd.Name != "build" || t.name != "output-dir" {
+		return ""
+	}
+	return "write `--images-dir` for the directory of the images; the configs go to `render.outputDir` of tailor.yaml"
+}
+
 // noteIgnoredFlags mentions the flags with which the original tailor changed a build.
 func (s *run) noteIgnoredFlags() {
 	const nameProgram = "`--ic` names the program that starts Image Customizer"

@@ -34,12 +34,9 @@ func (s *run) checkLine() {
 		f := s.cmd.flag(t.typed.Value)
 		_, notBool := strconv.ParseBool(t.value.Value)
 		switch {
-		case f == nil && t.name == "output-dir" && s.cmd.Name == "build": // the original tailor wrote the images there
-			s.misuse(t.typed.Span, "`tailor build` has no flag `"+t.typed.Value+"`",
-				"write `--images-dir` for the directory of the images; the configs go to `render.outputDir` of tailor.yaml")
 		case f == nil:
 			s.misuse(t.typed.Span, "`"+s.line.title()+"` has no flag `"+t.typed.Value+"`",
-				cmp.Or(guess().flagHelp(i), s.nearFlag(t)))
+				cmp.Or(s.buildFlagHelp(t), guess().flagHelp(i), s.nearFlag(t)))
 		case !f.TakesValue() && notBool != nil:
 			s.misuse(t.value.Span, "`"+t.typed.Value+"` cannot be `"+t.value.Value+"`", "write `"+t.typed.Value+"` alone")
 		case t.value.Value == "": // often from a variable that is not set

@@ -79,7 +79,7 @@ func (f *finder) warnings(got *found, m mention) []diag.Diagnostic {
 			d := m.warning(p.code, p.message(), p.help)
 			d.Severity = diag.Error
 			out = append(out, d)
-		case p.taken && (!f.copies() || f.o.AllowMissing) && p.code != render.CodeLateFiles:
+		case p.taken && !f.mentionsCopies(p.code):
 		case p.taken || f.copies() && got.kind.isCopied() && p.code != render.CodeUncounted:
 			out = append(out, m.warning(p.code, p.message(), p.help))
 		case got.kind.isDeclared():
@@ -87,6 +87,12 @@ func (f *finder) warnings(got *found, m mention) []diag.Diagnostic {
 		}
 	}
 	return out
+}
+
+// mentionsCopies reports whether to warn of a file whose copy is not what the image needs. A build copies generated
+// files itself, also if the bundle has no assets.
+func (f *finder) mentionsCopies(code diag.Code) bool {
+	return f.copies() && !f.o.AllowMissing || code == render.CodeLateFiles
 }
 
 // stopsBuild reports whether a warning is an error, see [Options.ForBuild]. A pointer has the digest of its file, so

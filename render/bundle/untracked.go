@@ -42,9 +42,14 @@ func (s *search) noteUntracked(r request, name string) {
 			s.untracked = append(s.untracked, Untracked{Path: relpath.Resolve(r.dir, p.shown)})
 		}
 	}
+	if !path.IsAbs(r.value) && !s.img.isAround(name) {
+		s.noteExpected(r, name)
+	}
+}
+
+// noteExpected notes the generated files that a request names, whether or not they exist yet.
+func (s *search) noteExpected(r request, name string) {
 	switch {
-	case path.IsAbs(r.value) || s.img.isAround(name):
-		return
 	case s.generated && !r.isPattern():
 		isInside := func(glob string) bool { return strings.HasPrefix(glob, layout.EscapeGlob(name)+"/") }
 		s.noteGenerated(name, "", slices.ContainsFunc(s.img.generated, isInside))

@@ -90,6 +90,7 @@ func Build(ctx context.Context, o Options, b BuildOptions) ([]BuildResult, Diagn
 			return s.renderForBuild(ctx, w, plan, c, b.DryRun)
 		})
 	})
+	explainRenderFlags(found)
 	if list == nil || found.Err() != nil {
 		return nil, found
 	}
@@ -98,8 +99,9 @@ func Build(ctx context.Context, o Options, b BuildOptions) ([]BuildResult, Diagn
 		found = Diagnostics{}
 	}
 	results, failures := call(ctx, o, func(ctx context.Context, s *run) ([]BuildResult, error) {
-		defer work.Begin(ctx, "")
-		return build.Run(ctx, list, options, &s.Report), ctx.Err()
+		results := build.Run(ctx, list, options, &s.Report)
+		work.Begin(ctx, "")
+		return results, ctx.Err()
 	})
 	return results, Diagnostics{parts: append(found.parts, failures.parts...), ended: failures.ended}
 }
@@ -134,6 +136,18 @@ func (s *run) renderForBuild(
 	b.Configs = slices.DeleteFunc(slices.Clone(b.Configs), func(c bundle.Config) bool { return c.Cell.Image.Converts() })
 	_, err = d.deliverBundle(ctx, w, plan, b, o)
 	return list, err
+}
+
+// explainRenderFlags adds a note to each help that offers a flag of `tailor render`: for a build, `--force` has another
+// meaning, and there is no `--output-dir`.
+func explainRenderFlags(found Diagnostics) {
+	for _, part := range found.parts {
+		for i, d := range part.List {
+			if strings.Contains(d.Help, "`--force`") || strings.Contains(d.Help, "`--output-dir") {
+				part.List[i].Notes = append(part.List[i].Notes, "the flags in the help are those of `tailor render`")
+			}
+		}
+	}
 }
 
 // keepArch removes the cells of other architectures than s.onlyArch from a plan, unless the selection names them or has

@@ -40,7 +40,8 @@ type editing struct {
 func edit(ctx context.Context, o Options, do func(context.Context, *editing) error) (*Summary, Diagnostics) {
 	return call(ctx, o, func(ctx context.Context, s *run) (*Summary, error) {
 		e := &editing{run: s, out: &strings.Builder{}}
-		if s.refuseSet(); !s.OK() {
+		s.refuseSet()
+		if !s.OK() {
 			return &e.summary, nil
 		}
 		err := do(ctx, e)

@@ -24,11 +24,11 @@ func (s *run) workspaceFlag() string {
 // jobFlags returns the arguments that every job gets: the workspace and the overrides. A `$` in a value is followed by
 // empty quotes, because GitLab and Azure Pipelines fill in `$NAME` or `$(NAME)` before a shell sees the text.
 func (s *run) jobFlags() string {
-	flags := s.workspaceFlag()
+	flags := append(make([]string, 0, 1+2*len(s.Set)), s.workspaceFlag())
 	for _, arg := range s.Set {
-		flags += " --set " + strings.ReplaceAll(shell.Quote(arg.Value), "$", "$''")
+		flags = append(flags, "--set", strings.ReplaceAll(shell.Quote(arg.Value), "$", "$''"))
 	}
-	return strings.TrimSpace(flags)
+	return strings.TrimSpace(strings.Join(flags, " "))
 }
 
 // warnOfQuotes warns if the path of the workspace keeps the arguments of jobs from being split at blanks.

@@ -135,7 +135,7 @@ func (c *comparison) stale(e bundle.Entry) *Change {
 		return nil
 	case at.err == nil && at.info.IsDir() && len(namesIn(c.root, e.Path)) > 0:
 		return nil // it goes with its last file
-	case at.err != nil || !e.Knows(at.sum) && !c.isBuildCopy(at.sum):
+	case !c.isUnedited(e, at):
 		ch.Status = EditedStale
 		c.warn(render.CodeEditedStale, e.Path, "is no longer rendered, but was edited: it stays",
 			"remove it yourself when nobody needs it")
@@ -148,6 +148,11 @@ func (c *comparison) stale(e bundle.Entry) *Change {
 		addDirs(c.toRemove, e.Path)
 	}
 	return ch
+}
+
+// isUnedited reports whether the file of an entry is as tailor or a build wrote it.
+func (c *comparison) isUnedited(e bundle.Entry, at found) bool {
+	return at.err == nil && (e.Knows(at.sum) || c.isBuildCopy(at.sum))
 }
 
 // isTaken reports whether what is at the path of a stale entry is a source, or is decided about as a wanted file.

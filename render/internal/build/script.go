@@ -56,7 +56,7 @@ func (b *builder) build(ctx context.Context, c commands.Call) error {
 func hasTerminal() bool {
 	tty, err := os.Open("/dev/tty")
 	if err == nil {
-		tty.Close()
+		_ = tty.Close()
 	}
 	return err == nil
 }

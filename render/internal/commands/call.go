@@ -79,7 +79,7 @@ func (c *cell) finish(config *bundle.Config) {
 		call.extra = append(call.extra, f.words...)
 	}
 	call.Args = append(call.Args, call.extra...)
-	call.isVersioned = c.op.Takes(ic.FlagConfig) && (c.Output.ImageName != "" || c.Cell.Overrides() != nil)
+	call.isVersioned = c.Output.ImageName != "" || c.Cell.Overrides() != nil
 }
 
 // add adds a flag, unless the extra arguments replace it.

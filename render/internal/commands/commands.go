@@ -51,8 +51,8 @@ type Call struct {
 	base           string   // the file of the base, or ""
 	isDir          bool     // Output is a directory
 	extra          []string // the arguments after `--` that are among Args
-	// isVersioned is true if the image has an `imageName`, or a param from `--set`. It must not be built from a config
-	// that was rendered with other values.
+	// isVersioned is true if the image, or one that is made from it, has an `imageName` or a param from `--set`. It must
+	// not be built from a config that was rendered with other values.
 	isVersioned bool
 }
 
@@ -189,6 +189,7 @@ func (p *Planner) List(b *bundle.Bundle, report *diag.Report) *List {
 	for i, d := range drafts {
 		list.Calls[i] = d.call
 	}
+	markVersioned(list.Calls)
 	if p.options.Format == "json" {
 		list.checkRendered(report)
 	}

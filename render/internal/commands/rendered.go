@@ -3,12 +3,26 @@ package commands
 import (
 	"os"
 	"path/filepath"
+	"slices"
 
 	"tailor/internal/diag"
 	"tailor/internal/ic"
 	"tailor/internal/source"
 	"tailor/render/bundle"
 )
+
+// markVersioned passes isVersioned on to parents, whose content gets into their children. A conversion has no config
+// that could be checked.
+func markVersioned(calls []Call) {
+	isNeeded := map[string]bool{}
+	for i, c := range slices.Backward(calls) {
+		is := c.isVersioned || isNeeded[c.Slug]
+		for _, slug := range c.Parents {
+			isNeeded[slug] = isNeeded[slug] || is
+		}
+		calls[i].isVersioned = is && c.Args[0] != ic.Convert
+	}
+}
 
 // checkRendered refuses versioned calls whose configs were rendered from other values. It is for the format `json`: the
 // other formats check this when they run.
