@@ -49,7 +49,7 @@ record=$state/$slug
 
 # How stat prints the name, the mode, and the size and time of a file.
 if [ -d /proc/self ] || stat -c %s . >/dev/null 2>&1; then
-  format=-c name=%n bits=%a stamp="%s %y" # GNU and BusyBox
+  format=-c name=%n bits=%a stamp="%s %y" # GNU
 else
   format=-f name=%N bits=%p stamp="%z %Fm" # BSD and macOS
 fi
@@ -171,7 +171,10 @@ copy_files() (
   fi
   { find -L "$from"$glob -type f 2>/dev/null || :; } | while IFS="" read -r file; do
     copy=$to${file#"$from"}
-    if [ "$3" = keep-newer ] && [ -e "$copy" ] && [ -z "$(find -L "$file" -cnewer "$copy")" ]; then continue; fi
+    if [ "$3" = keep-newer ] && [ -e "$copy" ]; then # BusyBox has no -cnewer
+      changed=$(find -L "$file" -cnewer "$copy" 2>/dev/null || find -L "$file" -newer "$copy")
+      [ -n "$changed" ] || continue
+    fi
     if cmp -s "$file" "$copy"; then continue; fi
     # The copy is renamed into place, because another build may be reading it.
     mkdir -p "${copy%/*}" && cp -p "$file" "$temporary" && mv -f "$temporary" "$copy" || exit
@@ -205,6 +208,7 @@ finish() {
 
 echo "building $slug"
 [ -z "$arch" ] || check_arch "$slug" "$arch" "$runner" || exit
+[ -z "$generated$copied$globs" ] || cksum </dev/null >/dev/null # without it, changes would go unnoticed
 mkdir -p "$state" "$images/.build" # otherwise root would create them
 
 # Only the build that fills the cache keeps its lock. Its mark expires, because a tag can move.
