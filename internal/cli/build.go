@@ -52,8 +52,8 @@ func (s *run) jobs() int {
 	return int(n)
 }
 
-// buildFlagHelp returns the help about `tailor build --output-dir`, or "" for another flag or command. The original tailor
-// wrote the images there.
+// buildFlagHelp returns the help about `tailor build --output-dir`, or "" for another flag or command. The original
+// tailor wrote the images there.
 func (s *run) buildFlagHelp(t typedFlag) string {
 	if s.cmd.Name != "build" || t.name != "output-dir" {
 		return ""

@@ -96,7 +96,6 @@ func TestMakeGeneratesFiles(t *testing.T) {
 	for name, rule := range map[string]string{
 		"one colon":       "dist/agent:" + recipe,
 		"two colons":      "dist/agent::" + recipe,
-		"variable":        "AGENT = dist/agent\n$(AGENT)::" + recipe,
 		"pattern":         "clean::\ndist/%: %.src" + recipe,
 		"in another file": "include rules.mk\n",
 	} {
@@ -113,6 +112,42 @@ func TestMakeGeneratesFiles(t *testing.T) {
 				l.gives("rm -rf dist; make", text)
 			}
 		})
+	}
+}
+
+// TestMakeDoubleColonWithVariable has a target that tailor cannot read. It may or may not be the generated file.
+func TestMakeDoubleColonWithVariable(t *testing.T) {
+	t.Parallel()
+	l := newLate(t, lateFile, "make")
+	l.put("Makefile", "include images.make\nTARGET = docs\n$(TARGET)::\n\tmkdir -p dist; printf two >$@\n")
+	l.print("make")
+	l.put("out/dist/agent", "one")
+	l.gives("make", "one")
+	l.run("rm -r out; mkdir dist; : >dist/agent")
+	l.print("make")
+	l.gives("rm -r dist; make TARGET=dist/agent", "two")
+}
+
+// TestCopiesFollowGeneratedFiles removes a generated file together with the images, and makes another one executable.
+func TestCopiesFollowGeneratedFiles(t *testing.T) {
+	t.Parallel()
+	l := newLate(t, lateDir, "make")
+	l.print("make")
+	l.gives("mkdir dist; printf 1 >dist/a; printf 2 >dist/b; chmod 644 dist/*; make -f images.make", "12")
+	l.gives("rm -r artifacts dist/b; make -f images.make", "1")
+	l.gives("chmod +x dist/a; make -f images.make && test -x out/dist/a", "1")
+	l.gives("printf 3 >dist/a; make -f images.make", "3")
+	l.run("printf 1 >out/dist/a; tailor render -q && grep -q 1 out/dist/a") // the user has put an old copy back
+}
+
+// TestNinjaSeesOtherBuilds has `tailor build` replace an image of ninja with one of another version.
+func TestNinjaSeesOtherBuilds(t *testing.T) {
+	t.Parallel()
+	l := newLate(t, "params: { version: 1 }\nconfig: { os: { hostname: 'v${version}' } }\n", "ninja")
+	for range 2 {
+		l.print("ninja")
+		l.gives("ninja -f images.ninja", "")
+		l.gives("tailor build --ic 'sh ic' --set version=2", "")
 	}
 }
 
@@ -172,7 +207,8 @@ func TestManyGeneratedFiles(t *testing.T) {
 		files = append(files, fmt.Sprintf("{ source: dist/package%d-1.0-1.azl3.x86_64.rpm, destination: /%[1]d }", i))
 	}
 	for _, program := range []string{"make", "ninja"} {
-		l := newLate(t, "generated: ['dist/**']\nconfig: { os: { additionalFiles: ["+strings.Join(files, ", ")+"] } }", program)
+		config := "config: { os: { additionalFiles: [" + strings.Join(files, ", ") + "] } }"
+		l := newLate(t, "generated: ['dist/**']\n"+config, program)
 		l.run("mkdir dist; for i in $(seq 0 299); do : >dist/package$i-1.0-1.azl3.x86_64.rpm; done")
 		l.print(program)
 		l.gives(program+" -f images."+program, "")
@@ -188,7 +224,8 @@ func TestNinjaFindsRules(t *testing.T) {
 		{lateDir, "dist/agent"}, {lateDir, "out/dist/agent"}, {lateGlob, "dist/agent"},
 	} {
 		l := newLate(t, tt.definition, "ninja")
-		l.put("build.ninja", "include images.ninja\nrule compile\n  command = printf one >$out\nbuild "+tt.outputs+": compile\n")
+		l.put("build.ninja", "include images.ninja\nagent = "+tt.outputs+"\ninclude rules.ninja\n")
+		l.put("rules.ninja", "rule compile\n  command = printf one >$out\nbuild $\n    $agent: compile\n")
 		l.print("ninja")
 		l.gives("ninja amd64", "one")
 	}

@@ -177,7 +177,7 @@ func (s *run) keepArch(w *render.Workspace, plan *render.Plan) {
 	selectThem := "`--select " + matrix.ArchAxis + "=" + otherArch + "`"
 	if len(plan.Cells) == 0 && s.ChangedSince.Value == "" {
 		s.Report.Add(diag.New(render.CodeEmptySelection, s.Origin,
-			"no selected cell is for "+s.onlyArch+", the architecture of this machine",
+			"no selected cell is for "+s.onlyArch+", which Image Customizer runs as",
 			"build them on an "+otherArch+" machine, or add "+selectThem+" if Image Customizer runs under emulation"))
 		return
 	}

@@ -130,7 +130,8 @@ func (o order) text() string {
 		rows = addIncludes(rows, l.Includes, "  ")
 	}
 	for i, arg := range o.Set {
-		rows = append(rows, []string{fmt.Sprintf("%2d", len(o.Layers)+i+1), source.CommandLinePath, "--set " + diag.Clean(arg)})
+		number := fmt.Sprintf("%2d", len(o.Layers)+i+1)
+		rows = append(rows, []string{number, source.CommandLinePath, "--set " + diag.Clean(arg)})
 	}
 	head += "\n\nmerge order (top = base, bottom wins):"
 	return strings.Join(append([]string{head}, diag.Columns(rows, "  ")...), "\n  ") + "\n"

@@ -22,16 +22,17 @@ import (
 type comparison struct {
 	*Changes
 
-	faults      []diag.Diagnostic
-	pastFile    *os.File        // the old manifest, or nil
-	matched     bool            // it is the one that the wanted files make
-	damaged     bool            // it cannot be read, and Force replaces it
-	wanted      []*Change       // sorted by path
-	own         bundle.FileSet  // the existing files at wanted paths
-	toRemove    map[string]bool // the stale files and the directories around them, which will be removed
-	freed       map[string]bool // the stale files alone
-	toCopy      []string        // the stale configs of which the review wants a copy
-	buildCopies func() string   // the hashes of the files that builds have copied into the directory
+	faults   []diag.Diagnostic
+	pastFile *os.File        // the old manifest, or nil
+	matched  bool            // it is the one that the wanted files make
+	damaged  bool            // it cannot be read, and Force replaces it
+	wanted   []*Change       // sorted by path
+	own      bundle.FileSet  // the existing files at wanted paths
+	toRemove map[string]bool // the stale files and the directories around them, which will be removed
+	freed    map[string]bool // the stale files alone
+	toCopy   []string        // the stale configs of which the review wants a copy
+
+	buildCopies func() map[string]string // see readCopies
 }
 
 // Compare finds out what Apply would change in a directory. It changes nothing. The diagnostics are everything that
@@ -47,10 +48,7 @@ func CompareContext(ctx context.Context, want Want) (*Changes, []diag.Diagnostic
 		Changes: &Changes{want: want, past: &bundle.Manifest{}}, own: bundle.FileSet{},
 		toRemove: map[string]bool{}, freed: map[string]bool{},
 	}
-	c.buildCopies = sync.OnceValue(func() string {
-		text, _ := os.ReadFile(filepath.Join(want.Dir, copiesName)) // mostly there is none
-		return string(text)
-	})
+	c.buildCopies = sync.OnceValue(func() map[string]string { return readCopies(want.Dir) })
 	var pastErr error
 	c.pastFile, c.pastSum, pastErr = openManifest(want.Dir)
 	defer c.pastFile.Close()

@@ -54,7 +54,7 @@ func (c *comparison) leaves(ch *Change, at found, same bool) bool {
 		return c.want.Sources.Has(at.info) || c.want.Overlaps && ch.listed == nil
 	}
 	isUsers := ch.listed == nil || ch.kind() == bundle.KindLink && !ch.listed.knows(at.sum)
-	if !ch.asset.Optional || !isUsers || c.isBuildCopy(at.sum) || c.willBeRemoved(ch.Path, at.err) {
+	if !ch.asset.Optional || !isUsers || c.isBuildCopy(ch.Path, at.sum) || c.willBeRemoved(ch.Path, at.err) {
 		return false
 	}
 	if c.isOriginal(ch.Path) {
@@ -67,13 +67,21 @@ func (c *comparison) leaves(ch *Change, at found, same bool) bool {
 	return !c.want.Force
 }
 
-// copiesName is the file in which the build script lists the SHA-256 of each generated file that it has copied into the
-// output directory.
-const copiesName = bundle.Reserved + "copies"
+// readCopies returns the SHA-256 of the generated files that the build script has copied into a directory, by path. The
+// script appends a line for each copy.
+func readCopies(dir string) map[string]string {
+	text, _ := os.ReadFile(filepath.Join(dir, bundle.Reserved+"copies")) // mostly there is none
+	sums := map[string]string{}
+	for line := range strings.SplitSeq(string(text), "\n") {
+		sum, name, _ := strings.Cut(line, " ")
+		sums[name] = sum
+	}
+	return sums
+}
 
-// isBuildCopy reports whether a build has copied a file with this hash into the directory. Such a file is not the user's.
-func (c *comparison) isBuildCopy(sum string) bool {
-	return sum != "" && strings.Contains(c.buildCopies(), sum)
+// isBuildCopy reports whether a file is as the last build has copied it. Such a file is not the user's.
+func (c *comparison) isBuildCopy(name, sum string) bool {
+	return sum != "" && c.buildCopies()[name] == sum
 }
 
 // isOriginal reports whether a path in the directory leads to the source of the asset with that path.
@@ -90,7 +98,7 @@ func (c *comparison) differs(ch *Change) {
 		c.follow(ch, ch.verdict)
 	case c.want.Record:
 		ch.old, ch.info = "", nil
-	case ch.listed != nil && ch.listed.knows(ch.old), ch.asset != nil && c.isBuildCopy(ch.old):
+	case ch.listed != nil && ch.listed.knows(ch.old), ch.asset != nil && c.isBuildCopy(ch.Path, ch.old):
 		ch.Status = Changed
 	case ch.listed == nil:
 		ch.Status = Foreign

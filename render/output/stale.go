@@ -152,7 +152,7 @@ func (c *comparison) stale(e bundle.Entry) *Change {
 
 // isUnedited reports whether the file of an entry is as tailor or a build wrote it.
 func (c *comparison) isUnedited(e bundle.Entry, at found) bool {
-	return at.err == nil && (e.Knows(at.sum) || c.isBuildCopy(at.sum))
+	return at.err == nil && (e.Knows(at.sum) || c.isBuildCopy(e.Path, at.sum))
 }
 
 // isTaken reports whether what is at the path of a stale entry is a source, or is decided about as a wanted file.

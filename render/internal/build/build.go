@@ -107,14 +107,14 @@ func (b *builder) findCurrent(ctx context.Context) {
 		isCurrent[i] = b.check(ctx, calls[i])
 	})
 	for i, c := range calls { // parents come first
-		if size, ok := sizeOf(c.Output); ok && isCurrent[i] && b.hasParents(c) {
+		if size, ok := sizeOf(c.Output); ok && isCurrent[i] && b.parentsAreCurrent(c) {
 			b.results[i].State, b.results[i].Size = Current, size
 		}
 	}
 }
 
-// hasParents reports whether the images that a call is made from are up to date.
-func (b *builder) hasParents(c commands.Call) bool {
+// parentsAreCurrent reports whether the images that a call is made from are up to date.
+func (b *builder) parentsAreCurrent(c commands.Call) bool {
 	return !slices.ContainsFunc(c.Parents, func(slug string) bool {
 		i, ok := b.index[slug]
 		return ok && b.results[i].State != Current && b.results[i].State != Built

@@ -19,8 +19,8 @@ const codeFailed diag.Code = "T0710"
 // notFound is the exit status of a shell that cannot find a program.
 const notFound = 127
 
-// findProgram reports a program that is missing, before a build removes an earlier image. It looks only at the first
-// word, and only if a shell takes that as it is.
+// findProgram reports a missing program before any build starts. It looks only at the first word of the command, and
+// only if a shell takes that as it is. A program that is missing behind `sudo` makes the first build fail.
 func (b *builder) findProgram(ctx context.Context) bool {
 	name := strings.Fields(b.Program.Value)[0]
 	if isPlain, _ := regexp.MatchString(`^[\w./+-]+$`, name); !isPlain {

@@ -61,7 +61,7 @@ func (b *builder) next(running map[int]job) (call int, locks []string) {
 		held = append(held, j.locks...)
 	}
 	for i, c := range b.list.Calls {
-		if b.results[i].State != Outdated || !b.hasParents(c) {
+		if b.results[i].State != Outdated || !b.parentsAreCurrent(c) {
 			continue
 		}
 		locks = commands.Locks(b.list, c, time.Now())

@@ -19,15 +19,15 @@ while [ "$1" != -- ]; do
   case $1 in
   --call) call=$2 ;;                        # HASH: of PROGRAM and the flags that the user added
   --configs) configs=$2 ;;                  # DIR: has the rendered configs
-  --versioned) configs=$2 versioned=yes ;;  # DIR: likewise, and its manifest must list the config
+  --versioned) configs=$2 versioned=yes ;;  # DIR: has them, and a manifest that must list this one
   --base) base=$2 ;;                        # FILE: compared by size and time
   --watch) watched=$watched$2$IFS ;;        # PATH: compared by size, time and mode
-  --tools) tools=$2 ;;                      # DIR: likewise, but without its scratch files
+  --tools) tools=$2 ;;                      # DIR: watched, except for its scratch files
   --generated) generated=$generated$2$IFS ;; # PATH: compared by content and mode
-  --copy)                                   # FROM TO: likewise, and copied before the build
+  --copy)                                   # FROM TO: generated, and copied before the build
     copied=$copied$2$IFS$3$IFS copies=${copies}keep-newer$IFS$2$IFS$3$IFS$IFS
     shift ;;
-  --copy-glob)                              # FROM TO GLOB: likewise, for the files that match
+  --copy-glob)                              # FROM TO GLOB: --copy for the files that match
     globs=$globs$2/$4$IFS$3/$4$IFS copies=${copies}keep-newer$IFS$2$IFS$3$IFS$4$IFS
     shift 2 ;;
   --pack)                                   # FROM TO: an image that is copied into this one
@@ -129,7 +129,7 @@ check_digest() (
   *"$2"*) exit 0 ;;
   "") [ -n "${4-}" ] || exit 0 ;;
   esac
-  echo "$1: the rendered config does not have the digest of this call:" >&2
+  echo "$1: the rendered config is missing, or does not have the digest of this call:" >&2
   echo "run tailor render and tailor commands again, both with the same --set" >&2
   exit 1
 )
@@ -161,8 +161,8 @@ check_arch() (
 copy_files() (
   from=$4 to=$5 glob=${6:+/$6} temporary=$2/.tailor-copy-$$
   if [ -d "$from" ]; then # remove the copies of files that the directory no longer has
-    mkdir -p "$1/.done" || exit
-    list=$1/.done/.copied-$(printf "%s\n" "$from$glob" "$to" | cksum | cut -d " " -f 1)
+    mkdir -p "$2" || exit
+    list=$2/.tailor-copied-$(printf %s "$from$glob" | cksum | cut -d " " -f 1)
     # Earlier versions of tailor kept their lists in .build.
     { cat "$list" || cat "$1"/.build/.copied-* || :; } 2>/dev/null | while IFS="" read -r file; do
       case $file in "$from"/*) [ -e "$file" ] || rm -f "$to${file#"$from"}" || exit ;; esac
@@ -175,11 +175,13 @@ copy_files() (
       changed=$(find -L "$file" -cnewer "$copy" 2>/dev/null || find -L "$file" -newer "$copy")
       [ -n "$changed" ] || continue
     fi
-    if cmp -s "$file" "$copy"; then continue; fi
+    modes=$([ ! -x "$file" ] || printf x; [ ! -x "$copy" ] || printf x)
+    if [ "$modes" != x ] && cmp -s "$file" "$copy"; then continue; fi
     # The copy is renamed into place, because another build may be reading it.
     mkdir -p "${copy%/*}" && cp -p "$file" "$temporary" && mv -f "$temporary" "$copy" || exit
     # By this hash, tailor render tells the copy from a file that the user has edited.
-    { sha256sum <"$copy" || shasum -a 256 <"$copy" || :; } 2>/dev/null >>"$2/.tailor-copies"
+    sum=$({ sha256sum <"$copy" || shasum -a 256 <"$copy" || :; } 2>/dev/null)
+    printf "%s %s\n" "${sum%% *}" "${copy#"$2"/}" >>"$2/.tailor-copies"
   done
 )
 
@@ -211,7 +213,8 @@ echo "building $slug"
 [ -z "$generated$copied$globs" ] || cksum </dev/null >/dev/null # without it, changes would go unnoticed
 mkdir -p "$state" "$images/.build" # otherwise root would create them
 
-# Only the build that fills the cache keeps its lock. Its mark expires, because a tag can move.
+# A build that must download its base keeps the lock of the cache, and then leaves a mark for later
+# builds. The mark expires after an hour, because a tag can move.
 if [ -n "$cache" ]; then
   exec 8>>"$state/.cache-lock"
   wait_for_lock <&8

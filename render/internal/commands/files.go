@@ -95,8 +95,8 @@ func (c *cell) share(dir string) {
 	}
 }
 
-// assignLocks gives one lock to all calls that are connected by shared directories. With one lock each, none can wait for
-// another in a circle.
+// assignLocks gives one lock to all calls that are connected by shared directories. With one lock each, none can wait
+// for another in a circle.
 func assignLocks(calls []Call) {
 	leader := map[string]string{}
 	find := func(dir string) string {

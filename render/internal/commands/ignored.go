@@ -52,11 +52,12 @@ func (c *cell) ignoredOutputPath() {
 		return
 	}
 	name := strings.TrimSuffix(path.Base(strings.Trim(n.Span.Text(), `"'`)), ic.Extension(c.Output.Format))
-	c.ignore(place(n), "the image is written to the directory `"+c.options.Images+"`, not to `"+string(ic.FieldOutputFile)+"`",
+	c.ignore(place(n),
+		"the image is written to the directory `"+c.options.Images+"`, not to `"+string(ic.FieldOutputFile)+"`",
 		"write `imageName: \""+name+"\"` in image.yaml to give it this name, or remove this `path`")
 }
 
-// checkSigning refuses a cell that is meant to be signed, if the planner says so. The last layer with `signing` decides.
+// checkSigning refuses a cell that is meant to be signed, see RefuseUnsigned. The last layer with `signing` decides.
 func (c *cell) checkSigning() {
 	if !c.RefuseUnsigned {
 		return

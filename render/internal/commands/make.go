@@ -32,11 +32,13 @@ tailor.recipe = $(if $(tailor.always),$(tailor.build),$(if $(filter current,$(ta
 // makeOptional precedes the list of generated files. Whether they are missing is decided when make runs: the makefile
 // may have been copied to a machine that has only the output directory.
 const makeOptional = `
-# A generated file needs no rule, because it may be in the output directory already. So a missing one
-# gets an empty rule, unless it may have a rule with two colons, beside which make allows no other.
+# A generated file needs no rule, because it may be in the output directory already. So a missing file
+# gets an empty rule. But make refuses that if the file also has a rule with two colons, so the
+# makefiles are searched for the targets of such rules. With $$%, a target with a variable counts too.
 tailor.makefiles := $(foreach name,$(MAKEFILE_LIST),'$(subst ','\'',$(name))') ./*.mk
-tailor.double-colon := $(shell cat $(tailor.makefiles) 2>/dev/null | sed -n 's/^\([^:=[:cntrl:]]*\)::[^=]*$$/\1/p')
-tailor.optional = $(if $(wildcard $(tailor.file))$(filter $(tailor.file) $$%,$(tailor.double-colon)),,$(tailor.file))
+tailor.double-colon := $(shell cat $(tailor.makefiles) 2>/dev/null | \
+  sed -n 's/^\([^:=$(tailor.hash)[:cntrl:]]*\)::[^=]*$$/\1/p')
+tailor.optional = $(if $(wildcard $(tailor.file))$(filter $(tailor.file) $1,$(tailor.double-colon)),,$(tailor.file))
 `
 
 // printMake writes a file for GNU make, in which each slug is a phony target.
@@ -63,16 +65,21 @@ func (l *List) printMake(w io.Writer) {
 			}
 		}
 		fmt.Fprintf(w, "\ntailor.%s = %s\n", c.Slug, text(strings.Join(l.argumentLines(c), next)))
-		fmt.Fprintf(w, ".PHONY: %s\n%s\n\t$(tailor.recipe)\n", c.Slug, strings.TrimSpace(c.Slug+": "+strings.Join(needs, next)))
+		rule := strings.TrimSpace(c.Slug + ": " + strings.Join(needs, next))
+		fmt.Fprintf(w, ".PHONY: %s\n%s\n\t$(tailor.recipe)\n", c.Slug, rule)
 		if makeCanName(c.Output) && filepath.Clean(c.Output) != c.Slug {
 			fmt.Fprintf(w, "%s: %s ;\n", file(c.Output), c.Slug)
 		}
 	}
 	if len(optional) > 0 {
-		fmt.Fprint(w, makeOptional)
+		_, _ = io.WriteString(w, makeOptional) // Print checks the writer
 	}
 	for _, name := range slices.Sorted(maps.Keys(optional)) {
-		fmt.Fprintf(w, "tailor.file := %s\n$(tailor.optional):\n", file(name))
+		variables := ""
+		if exists(name) { // something has made it, so it probably has a rule
+			variables = "$$%"
+		}
+		fmt.Fprintf(w, "tailor.file := %s\n$(call tailor.optional,%s):\n", file(name), variables)
 	}
 }
 

@@ -46,7 +46,7 @@ func (l *List) printNinja(w io.Writer) {
 	for _, arch := range matrix.Arches {
 		fmt.Fprintf(w, "build %s: phony%s\n", arch, l.slugsOf(arch, next))
 	}
-	known, usersOutputs := stamps{}, ninjaOutputs("build.ninja")
+	known, usersOutputs := stamps{}, ninjaOutputs("build.ninja", map[string]string{})
 	for _, c := range l.Calls {
 		known[c.Output] = "built"
 		record := argPath(l.options.Images, doneDir, c.Slug)
@@ -58,15 +58,16 @@ func (l *List) printNinja(w io.Writer) {
 			fmt.Fprint(w, next, file(name))
 		}
 		arguments := strings.ReplaceAll(text(strings.Join(l.argumentLines(c), "\n")), "\n", next)
-		fmt.Fprintf(w, "\n  slug = %s\n  stamp = %s\n  arguments = %s\n", c.Slug, known.of(c), arguments)
+		stamp := known.of(c) + l.otherBuild(c, record)
+		fmt.Fprintf(w, "\n  slug = %s\n  stamp = %s\n  arguments = %s\n", c.Slug, stamp, arguments)
 		if filepath.Clean(c.Output) != c.Slug {
 			fmt.Fprintf(w, "build %s: phony %s\n", c.Slug, file(c.Output))
 		}
 	}
 }
 
-// ninjaInputs returns the files that ninja must have before a call. ninja has no optional inputs: it refuses to start if
-// one is missing and has no rule. So a generated path that is missing now is replaced by the files in it, or in its
+// ninjaInputs returns the files that ninja must have before a call. ninja has no optional inputs: it refuses to start
+// if one is missing and has no rule. So a generated path that is missing now is replaced by the files in it, or in its
 // copy, for which the user has rules. Without such rules it is left out if the build can do without it.
 func (c Call) ninjaInputs(usersOutputs []string) []string {
 	inputs := slices.Concat([]string{c.base}, c.made)
@@ -85,19 +86,49 @@ func (c Call) ninjaInputs(usersOutputs []string) []string {
 	return inputs
 }
 
-// ninjaOutputs returns the outputs of the build statements in a ninja file, as far as they are written without variables
-// and escapes. It returns none for a file that tailor has printed.
-func ninjaOutputs(name string) (outputs []string) {
+// ninjaOutputs returns the outputs of the build statements in a ninja file and the files that it includes, except those
+// that tailor has printed. It adds their variables to a map, in which it also marks the files that it has read.
+func ninjaOutputs(name string, variables map[string]string) (outputs []string) {
 	text, _ := os.ReadFile(name) // the user's file may have another name
-	if strings.HasPrefix(string(text), header) {
+	if strings.HasPrefix(string(text), header) || variables["/"+name] != "" {
 		return nil
 	}
-	for _, m := range regexp.MustCompile(`(?m)^build ([^:$\n]+):`).FindAllSubmatch(text, -1) {
-		for output := range strings.FieldsSeq(strings.ReplaceAll(string(m[1]), "|", " ")) {
-			outputs = append(outputs, filepath.Clean(output))
+	variables["/"+name] = "read"
+	expand := func(s string) string {
+		return os.Expand(strings.TrimSpace(s), func(name string) string { return variables[name] })
+	}
+	for line := range strings.Lines(regexp.MustCompile(`\$\n *`).ReplaceAllString(string(text), "")) {
+		switch keyword, rest, _ := strings.Cut(line, " "); keyword {
+		case "", "#": // an indented line belongs to a rule or a build statement
+		case "include", "subninja":
+			outputs = append(outputs, ninjaOutputs(expand(rest), variables)...)
+		case "build":
+			names, _, _ := strings.Cut(rest, ":")
+			for output := range strings.FieldsSeq(strings.ReplaceAll(expand(names), "|", " ")) {
+				outputs = append(outputs, filepath.Clean(output))
+			}
+		default:
+			if variable, value, ok := strings.Cut(line, "="); ok {
+				variables[strings.TrimSpace(variable)] = expand(value)
+			}
 		}
 	}
 	return outputs
+}
+
+// otherBuild returns a stamp of the image of a call if something else than this call has written it last, else "".
+// ninja knows only of its own builds, and would keep an image that `tailor build` has made from other values.
+func (l *List) otherBuild(c Call, record string) string {
+	text, _ := os.ReadFile(record)
+	recorded, errRecord := os.Stat(record)
+	image, errImage := os.Stat(c.Output)
+	if errRecord != nil || errImage != nil { // then ninja runs the script anyway
+		return ""
+	}
+	if strings.HasPrefix(string(text), c.Digest+" "+l.callHash(c)+"\n") && !image.ModTime().After(recorded.ModTime()) {
+		return ""
+	}
+	return "-" + stampOf(c.Output)
 }
 
 // stamps caches the results of stampOf by path.

@@ -74,23 +74,24 @@ func (p *Planner) isRegular(name string) bool {
 	return regular == true
 }
 
-// checkDirectories refuses an image that is a directory, if its `imageName` names a directory with inputs. Each build
-// removes the earlier image first.
+// checkDirectories refuses an image that is a directory, if its `imageName` names a directory of the user: one with
+// inputs, or one beside which the cell was never built. Each build removes the earlier image first.
 func (p *Planner) checkDirectories(drafts []*draft, b *bundle.Bundle, report *diag.Report) {
+	images := p.options.Images
 	for _, d := range drafts {
 		n := p.w.ImageOf(d.call.Slug).ImageName()
-		if !d.call.isDir || n == nil {
+		if !d.call.isDir || n == nil || filepath.Base(images) == layout.DefaultImages || !exists(d.call.Output) {
 			continue
 		}
 		dir := render.WithoutLinks(d.call.Output)
 		inputs := slices.Concat(relpath.Below(p.root, p.w.Sources()), relpath.Below(b.Dir, b.Files), []string{
 			render.WithoutLinks(p.options.Configs), render.WithoutLinks(cmp.Or(d.call.base, p.root)),
 		})
-		isDefault := filepath.Base(p.options.Images) == layout.DefaultImages // there, a child may read the image
-		if !isDefault && slices.ContainsFunc(inputs, func(name string) bool { return relpath.IsWithin(name, dir) }) {
+		wasBuilt := exists(argPath(images, doneDir, d.call.Slug)) || exists(argPath(images, buildDir, d.call.Slug))
+		if !wasBuilt || slices.ContainsFunc(inputs, func(name string) bool { return relpath.IsWithin(name, dir) }) {
 			report.AddIn(d.call.Slug, problem(ic.CodeArgument, place(n),
-				"the image would replace the directory `"+d.call.Output+"`, which has inputs of the build",
-				"choose another `imageName`, or another `--images-dir`"))
+				"the image would replace the directory `"+d.call.Output+"`, which tailor did not build",
+				"choose another `imageName` or `--images-dir`, or move the directory away"))
 		}
 	}
 }

@@ -11,8 +11,8 @@ import (
 	"tailor/internal/shell"
 )
 
-// script builds one image, for make, ninja and `tailor build`. The files for make and ninja quote it line by line, so it
-// has no single quote, and no backslash at the end of a line.
+// script builds one image, for make, ninja and `tailor build`. The files for make and ninja quote it line by line, so
+// it has no single quote, and no backslash at the end of a line.
 //
 //go:embed build-image.sh
 var script string
@@ -58,7 +58,7 @@ func (l *List) arguments(c Call) [][]string {
 			groups = append(groups, append([]string{option}, values...))
 		}
 	}
-	add("--call", shortSum(l.options.Program+"\n"+shell.Join(c.extra)))
+	add("--call", l.callHash(c))
 	if c.isVersioned {
 		add("--versioned", argPath(l.options.Configs))
 	} else {
@@ -90,6 +90,11 @@ func (l *List) arguments(c Call) [][]string {
 		add("--own", dir)
 	}
 	return append(groups, append([]string{"--", l.options.Program}, c.Args...))
+}
+
+// callHash returns a hash of the parts of a call that its digest does not decide: the program and the user's flags.
+func (l *List) callHash(c Call) string {
+	return shortSum(l.options.Program + "\n" + shell.Join(c.extra))
 }
 
 // argumentLines returns the arguments of the script as lines for a shell. A line breaks only between two groups, or
