@@ -52,6 +52,18 @@ func namesOf(f flag) (long, short string) {
 	return names[0], names[1]
 }
 
+// longName returns the first name of a flag. Every start of the program needs it for each flag of each command, and the
+// library's Names would run a regular expression each time; see BenchmarkBaseline.
+func longName(f flag) string {
+	switch f := f.(type) {
+	case *ucli.BoolFlag:
+		return f.Name
+	case *ucli.StringFlag:
+		return f.Name
+	}
+	return f.Names()[0]
+}
+
 // flagSets are the flags that several commands have. The library writes to flags, so each run has its own.
 type flagSets struct {
 	quiet, verbose flag

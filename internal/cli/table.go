@@ -160,9 +160,10 @@ func (s *run) listCommands(f *flagSets) []*command {
 // command makes a command. Its texts are in help/.
 func (s *run) command(word string, do func(context.Context) error, names []name, flags ...[]flag) *command {
 	c := &command{&ucli.Command{Name: word, HideHelp: true}, names, slices.Concat(flags...)}
+	taken := map[string]bool{}
 	for _, f := range slices.Concat(c.flags, s.common) {
-		if !slices.ContainsFunc(c.Flags, func(other ucli.Flag) bool { return other.Names()[0] == f.Names()[0] }) {
-			c.Flags = append(c.Flags, f)
+		if long := longName(f); !taken[long] {
+			taken[long], c.Flags = true, append(c.Flags, f)
 		}
 	}
 	c.Action = func(parsed *ucli.Context) error {
