@@ -206,7 +206,7 @@ linters:
       - linters: [contextcheck]
         text: "->(each|check|members)` should pass"
       # Programs know their process and print.
-      - path: ^(main\.go$|internal/release/)
+      - path: ^(main\.go$|internal/release/|\.ci/ic/keys/)
         linters: [forbidigo]
       # A program for measurements, which writes where it is told to.
       - path: ^internal/bench/floor/

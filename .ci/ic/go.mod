@@ -6,6 +6,8 @@ go 1.26.0
 
 tool github.com/microsoft/azure-linux-image-tools/toolkit/tools/imagecustomizer
 
+require github.com/microsoft/azure-linux-image-tools v1.6.0
+
 require (
 	github.com/Azure/go-ntlmssp v0.1.1 // indirect
 	github.com/alecthomas/kong v1.16.0 // indirect
@@ -27,7 +29,6 @@ require (
 	github.com/invopop/jsonschema v0.14.0 // indirect
 	github.com/klauspost/compress v1.19.1 // indirect
 	github.com/klauspost/pgzip v1.2.6 // indirect
-	github.com/microsoft/azure-linux-image-tools v1.6.0 // indirect
 	github.com/moby/sys/mountinfo v0.7.2 // indirect
 	github.com/munnerz/goautoneg v0.0.0-20191010083416-a7dc8b61c822 // indirect
 	github.com/notaryproject/notation-core-go v1.3.0 // indirect

@@ -18,16 +18,17 @@ func amended(root *yamltree.Node) *yamltree.Node {
 	if !isOfIC(root) {
 		return root
 	}
-	texts := object(yamledit.Entry("type", text("array")),
-		yamledit.Entry("items", object(yamledit.Entry("type", text("string")))))
-	for _, l := range ic.SchemaLists {
-		if root.Get("$defs").Get(l.Definition).Get("properties").Get(l.Key) == nil {
-			root = with(root, texts, "$defs", l.Definition, "properties", l.Key)
+	texts := typed("array", yamledit.Entry("items", typed("string"))) // all keys that it lacks are lists of paths
+	ic.Config.Walk(func(_ []string, m *ic.Type) {
+		for _, key := range m.Keys {
+			if key.NotInSchema && root.Get("$defs").Get(m.Name).Get("properties").Get(key.Name) == nil {
+				root = with(root, texts, "$defs", m.Name, "properties", key.Name)
+			}
 		}
-	}
-	for _, name := range ic.SchemaShortForms {
-		root = with(root, list(text("object"), text("string")), "$defs", name, "type")
-	}
+		if m.OrText {
+			root = with(root, list(text("object"), text("string")), "$defs", m.Name, "type")
+		}
+	})
 	return root
 }
 

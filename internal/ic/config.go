@@ -7,20 +7,6 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// sections are the keys of a config, each with the keys of its map. The others have lists.
-var sections = []struct{ name, keys string }{
-	{"os", "hostname packages selinux kernelCommandLine additionalFiles additionalDirs groups users services modules " +
-		"overlays bootloader uki imageHistory"},
-	{"storage", "resetPartitionsUuidsType bootType disks filesystems verity reinitializeVerity"},
-	{"scripts", "postCustomization finalizeCustomization"},
-	{"iso", "kernelCommandLine additionalFiles initramfsType kdumpBootFiles"},
-	{"pxe", "kernelCommandLine additionalFiles initramfsType kdumpBootFiles bootstrapBaseUrl bootstrapFileUrl"},
-	{"input", "image"},
-	{"output", "image artifacts selinuxPolicyPath"},
-	{"previewFeatures", ""},
-	{"baseConfigs", ""},
-}
-
 // MainSections are the keys that belong below `config:` when they stand beside it.
 var MainSections = []string{"os", "storage", "scripts", "iso", "pxe", "baseConfigs"}
 
@@ -29,10 +15,10 @@ func IsConfig(root *yamltree.Node) bool { return ResemblesConfig(root) && Foreig
 
 // ResemblesConfig reports whether a YAML file has a part of a config, such as `os.packages`, or only empty sections.
 func ResemblesConfig(root *yamltree.Node) bool {
-	for _, s := range sections {
-		n := root.Get(s.name)
-		isKnown := func(key string) bool { return n.Get(key) != nil }
-		if s.keys == "" && len(n.List()) > 0 || n != nil && slices.ContainsFunc(strings.Fields(s.keys), isKnown) {
+	for _, section := range Config.Keys {
+		n := root.Get(section.Name)
+		isKnown := func(key Key) bool { return n.Get(key.Name) != nil }
+		if section.Type.Shape == List && len(n.List()) > 0 || slices.ContainsFunc(section.Type.Keys, isKnown) {
 			return true
 		}
 	}
@@ -58,9 +44,7 @@ func ForeignKey(root *yamltree.Node) string {
 }
 
 // IsSection reports whether a config can have a key at its top level.
-func IsSection(key string) bool {
-	return slices.ContainsFunc(sections, func(s struct{ name, keys string }) bool { return s.name == key })
-}
+func IsSection(key string) bool { return Config.Get(key) != nil }
 
 // LayoutKey is the key of a config that has the disk layout.
 const LayoutKey = "storage"

@@ -15,9 +15,7 @@ const (
 )
 
 // FormatNames are the formats of images.
-var FormatNames = []string{
-	"cosi", "vhd", "vhd-fixed", "vhdx", "qcow2", "raw", "iso", "pxe-dir", "pxe-tar", "baremetal-image",
-}
+var FormatNames = typeImageFormatType.Values
 
 // Subsets of [FormatNames].
 var (

@@ -11,7 +11,7 @@ import (
 // TestPublicFormats checks the copy of the formats that package matrix exports, which may not import this one.
 func TestPublicFormats(t *testing.T) {
 	t.Parallel()
-	if !slices.Equal(matrix.Formats, ic.FormatNames) {
+	if !slices.Equal(slices.Sorted(slices.Values(matrix.Formats)), ic.FormatNames) {
 		t.Errorf("matrix.Formats is %q, want %q", matrix.Formats, ic.FormatNames)
 	}
 }

@@ -1,9 +1,6 @@
 package ic
 
-import (
-	"slices"
-	"strings"
-)
+import "strings"
 
 // UniqueKey returns the key that no two items of the list at a path can share, or "". Image Customizer refuses such
 // items. Only for users and groups does it apply the second to the first, and fails if that has an id. In other lists,
@@ -24,12 +21,25 @@ func UniqueKey(path string) string {
 	return ""
 }
 
-// SectionOf returns the first section of a config that has a key, such as `os` for `hostname`, or "".
-func SectionOf(key string) string {
-	for _, s := range sections {
-		if slices.Contains(strings.Fields(s.keys), key) && key != "image" {
-			return s.name
-		}
-	}
-	return ""
+// Opposite is a pair of lists in one map that do opposite things to a name. Image Customizer always applies First and
+// then Second, so a name in both lists ends up as Second says.
+type Opposite struct {
+	Section       Field
+	First, Second string
+	// Noun says what the items are, and Suffix is an ending that does not change which one is meant.
+	Noun, Suffix string
 }
+
+// Opposites are all such pairs. The keys are verbs.
+var Opposites = []Opposite{
+	{Section: "os.packages", First: "remove", Second: "install", Noun: "package"},
+	{Section: "os.packages", First: "remove", Second: "update", Noun: "package"},
+	{Section: "os.services", First: "enable", Second: "disable", Noun: "service", Suffix: ".service"},
+}
+
+// A list of packages can also come from files. Their paths are in the key with ListFilesSuffix, as in `installLists`,
+// and each file has its names under ListFileKey.
+const (
+	ListFilesSuffix = "Lists"
+	ListFileKey     = "packages"
+)

@@ -6,7 +6,7 @@ import "slices"
 const Program = "imagecustomizer"
 
 // Container is the image of the version whose rules this package has.
-const Container = "mcr.microsoft.com/azurelinux/imagecustomizer:1.6.0"
+const Container = "mcr.microsoft.com/azurelinux/imagecustomizer:" + Version
 
 // NeedsRoot is what the program says if another user starts a build.
 const NeedsRoot = "should be run as root"

@@ -12,7 +12,7 @@ type Use uint8
 
 // The uses. From HostFile on, the value is the path of something that must exist on the host.
 const (
-	UnknownUse     Use = iota // the table does not have the place, so the value may be a path
+	UnknownUse     Use = iota // the key is unknown, so the value may be a path
 	NoPath                    // neither the value nor one below it is a path of the host
 	OutputPath                // Image Customizer writes there
 	ScriptText                // a text that can name files below [ConfigMount]
@@ -28,7 +28,7 @@ const (
 func (u Use) IsRead() bool { return u >= HostFile }
 
 // pathTable says what Image Customizer does with the places of a config. `a|b` stands for two keys. Lists have no step:
-// their items have the place of the list.
+// their items have the place of the list. All other keys of [Config] are [NoPath].
 var pathTable = []struct {
 	place string
 	use   Use
@@ -44,22 +44,7 @@ var pathTable = []struct {
 	{"scripts.postCustomization|finalizeCustomization.content|interpreter", ScriptText},
 	{"scripts.postCustomization|finalizeCustomization.arguments|environmentVariables", ScriptArgument},
 	{"os.additionalFiles.content", ScriptText},
-
 	{"output", OutputPath},
-
-	{"previewFeatures", NoPath},
-	{"input.image.oci|azureLinux", NoPath},
-	{"storage.bootType|disks|filesystems|verity|resetPartitionsUuidsType|reinitializeVerity", NoPath},
-	{"os.hostname|selinux|groups|services|modules|overlays|bootloader|uki|imageHistory", NoPath},
-	{"os.packages.install|remove|update|snapshotTime", NoPath},
-	{"os.users.name|sshPublicKeys|primaryGroup|secondaryGroups|startupCommand|homeDirectory", NoPath},
-	{"os.users.password.type", NoPath},
-	{"os|iso|pxe.kernelCommandLine", NoPath},
-	{"os|iso|pxe.additionalFiles.destination|permissions", NoPath},
-	{"os.additionalDirs.destination|newDirPermissions|mergedDirPermissions|childFilePermissions", NoPath},
-	{"iso|pxe.additionalFiles.content", NoPath},
-	{"iso|pxe.initramfsType|kdumpBootFiles|bootstrapBaseUrl|bootstrapFileUrl", NoPath},
-	{"scripts.postCustomization|finalizeCustomization.name", NoPath},
 }
 
 // pathNode is a place of pathTable, with the places below it.
@@ -73,8 +58,20 @@ var pathTree = sync.OnceValue(func() *pathNode {
 	for _, row := range pathTable {
 		root.add(row.place, row.use)
 	}
+	root.addOtherKeys(Config)
 	return root
 })
+
+// addOtherKeys adds the keys of a type that pathTable does not list.
+func (p *pathNode) addOtherKeys(t *Type) {
+	for _, key := range t.Element().Keys {
+		if below := p.keys[key.Name]; below == nil {
+			p.keys[key.Name] = &pathNode{use: NoPath}
+		} else if below.keys != nil {
+			below.addOtherKeys(key.Type)
+		}
+	}
+}
 
 func (p *pathNode) add(place string, use Use) {
 	if place == "" {

@@ -83,6 +83,32 @@ func (r Refusal) Find(config *yamltree.Node) []*yamltree.Node {
 	return found[:min(len(found), 1)]
 }
 
+// Sections returns the parts of a config that the error names, directly or by one of their keys. A part is a top-level
+// key, or a key of `os`, since those have little to do with each other.
+func (r Refusal) Sections(config *yamltree.Node) (sections []yamltree.Path) {
+	words := refusalSyntax().word.FindAllString(strings.ToLower(strings.Join(r, "\n")), -1)
+	isNamed := func(key string) bool { // every error says `image`
+		key = strings.ToLower(key)
+		return key != "image" && (slices.Contains(words, key) || slices.Contains(words, strings.TrimSuffix(key, "s")))
+	}
+	for _, section := range config.Entries {
+		at := yamltree.Path{}.Key(section.Key.Name)
+		keys := section.Value.Keys()
+		if section.Key.Name == LayoutKey { // its errors often name nothing but a partition
+			keys = append(keys, "partitions")
+		}
+		switch named := slices.DeleteFunc(keys, func(key string) bool { return !isNamed(key) }); {
+		case section.Key.Name == "os":
+			for _, key := range named {
+				sections = append(sections, at.Key(key))
+			}
+		case len(named) > 0 || isNamed(section.Key.Name):
+			sections = append(sections, at)
+		}
+	}
+	return sections
+}
+
 // isInItems reports whether a path leads through items such as `disk at index 0`.
 func isInItems(path yamltree.Path, items [][]string) bool {
 	for i := 1; i < len(path) && len(items) > 0; i++ {
