@@ -42,6 +42,8 @@ func refusal(program string, config bundle.Config, said, end string) []diag.Diag
 		d := fault(source.NewPath(config.Cell.Image.Path).Whole(), chain.Cause())
 		if values := chain.Find(config.Config); len(values) > 0 {
 			d.Labels = candidates(values)
+		} else if labels := contributors(config, chain.Sections(config.Config)); len(labels) > 0 {
+			d.Labels = labels
 		}
 		out = append(out, d)
 	}
@@ -64,5 +66,32 @@ func candidates(values []*yamltree.Node) []diag.Label {
 			labels = append(labels, n.Label("or here"))
 		}
 	}
+	return labels
+}
+
+// contributors labels each file that contributes to some sections of a config, at the start of its contribution. The
+// file that is merged last comes first: it is the most specific one, and so the most likely cause.
+func contributors(config bundle.Config, sections []yamltree.Path) (labels []diag.Label) {
+	for _, layer := range config.Cell.Layers {
+		for _, section := range sections {
+			add := func(n *yamltree.Node, at source.Span) {
+				isInFile := func(l diag.Label) bool { return l.Span.File == at.File }
+				if !at.IsZero() && !slices.ContainsFunc(labels, isInFile) {
+					text := "contributes to `" + section.String() + "`"
+					labels = append(labels, diag.Label{Span: at, Text: text, Via: n.Via.Sites()})
+				}
+			}
+			last := len(section) - 1
+			if around := layer.Config().At(section[:last]); around.Get(section[last].Key) != nil { // it may only remove
+				add(around, around.Entries[around.Index(section[last].Key)].Key.Span)
+			}
+			config.Config.At(section).Walk(func(n *yamltree.Node) {
+				if n.Root() == layer.File() && n.Style != yamltree.Whole { // a `$text` file may be secret
+					add(n, n.Shown(nil))
+				}
+			})
+		}
+	}
+	slices.Reverse(labels)
 	return labels
 }
