@@ -8,6 +8,7 @@ import (
 	"tailor/internal/checks"
 	"tailor/internal/diag"
 	"tailor/internal/ic"
+	"tailor/internal/keycheck"
 	"tailor/matrix"
 )
 
@@ -86,6 +87,9 @@ const (
 	CodeParentLeftOut  diag.Code = "T0862" // warning: an image whose parent is not built with it
 	CodeNamesake       diag.Code = "T0475" // warning: two items for one user, module or partition
 	CodeConflictMarker diag.Code = "T0476" // warning: a merge conflict in a file that is included as a text
+	CodeSecondDisk     diag.Code = "T0477" // warning: a disk that is appended to that of an earlier file
+	CodeUndone         diag.Code = "T0478" // warning: an item that Image Customizer undoes with one of an earlier file
+	CodeIgnoredInclude diag.Code = "T0867" // warning: a file that git ignores, whose content would be published
 	CodeSharedOutput   diag.Code = "T0863" // warning: cells that write side outputs into one directory
 	CodeBaseArch       diag.Code = "T0865" // warning: a base that may have another architecture than its cell
 	CodeLateFiles      diag.Code = "T0866" // warning: generated files that a build cannot find
@@ -104,7 +108,8 @@ var Warnings = append([]diag.Code{
 	CodeKeyNowhere, CodeEditInItem, CodeUnusedParam,
 	CodeNoFile, CodeScriptOutside, CodeBaseConfig, CodeWholeDirectory, CodePointer, CodeSetID, CodeUncounted,
 	CodeNotReplaced, CodeNoCell, CodeUnfinished, CodeNoParent, CodeParentLeftOut, CodeSharedOutput,
-	CodeNamesake, CodeConflictMarker, CodeBaseArch, CodeLateFiles,
+	CodeNamesake, CodeConflictMarker, CodeBaseArch, CodeLateFiles, CodeSecondDisk, CodeUndone, CodeIgnoredInclude,
+	keycheck.CodeKey, keycheck.CodeValue, keycheck.CodeShape,
 	CodeAssetOutside, CodeAssetTooLarge, CodeAssetIrregular, CodeEdited, CodeEditedStale, CodeUnspelt, checks.CodeIdle,
 }, slices.Concat(fragments.Warnings, slipWarnings)...)
 

@@ -15,14 +15,17 @@ import (
 )
 
 var (
-	checksKeys = keys{where: "`checks`", names: []string{"require", "unique", "refs", "values", "files", "schema"}}
-	refKeys    = keys{where: "`refs`", names: []string{"from", "to"}}
-	valueKeys  = keys{where: "`values`", names: []string{"at", "match", "oneOf", "notEmpty"}}
+	checksKeys = keys{
+		where: "`checks`", names: []string{"imageCustomizer", "require", "unique", "refs", "values", "files", "schema"},
+	}
+	refKeys   = keys{where: "`refs`", names: []string{"from", "to"}}
+	valueKeys = keys{where: "`values`", names: []string{"at", "match", "oneOf", "notEmpty"}}
 )
 
 // checks reads `checks:` in tailor.yaml or in an image. files are the patterns of `files`.
 func (f *faults) checks(root *yamltree.Node) (rules []*checks.Rule, files []yamltree.Path) {
 	n := f.check(root.Get("checks"), "checks", checksKeys)
+	f.flag(n, "imageCustomizer") // see Image.ChecksAllKeys
 	named := f.patterns(n, "files", checks.Values{IsText: true}.Test)
 	for _, r := range named {
 		files = append(files, r.At)
@@ -35,6 +38,15 @@ func (f *faults) checks(root *yamltree.Node) (rules []*checks.Rule, files []yaml
 		f.tests(n, "values", valueKeys, "write `- { at: PATTERN, match: REGEXP }`", f.values),
 		f.schemaRules(n.Get("schema")),
 	), files
+}
+
+// ChecksAllKeys returns the value of `checks.imageCustomizer`. That of the image overrides that of tailor.yaml.
+func (i *Image) ChecksAllKeys() bool {
+	setting := i.node.Get("checks").Get("imageCustomizer")
+	if setting.IsNull() {
+		setting = i.w.Node().Get("checks").Get("imageCustomizer")
+	}
+	return isTrue(setting)
 }
 
 // patterns reads one pattern or a list of them, and makes a rule with the test for each.

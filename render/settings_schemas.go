@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"tailor/directives"
 	"tailor/docs/schema"
 	"tailor/internal/checks"
 	"tailor/internal/configschema"
@@ -31,32 +32,43 @@ func (f *faults) schemaRules(n *yamltree.Node) []*checks.Rule {
 	return rules
 }
 
-// loadSchemas gives the rules of some images their schemas, and returns the schemas of each image that has configs.
-func (w *Workspace) loadSchemas(images []*Image, report *diag.Report) (sets [][]*configschema.Schema) {
+// loadSchemas gives the rules of some images their schemas.
+func (w *Workspace) loadSchemas(images []*Image, report *diag.Report) {
 	byPath := map[string]*configschema.Schema{}
 	for _, img := range images {
-		if img.Converts() {
-			continue
-		}
-		var set []*configschema.Schema
 		for _, r := range slices.Concat(w.checks, img.checks) {
-			if r.File == "" {
+			if r.File == "" || r.Schema != nil || img.Converts() {
 				continue
 			}
 			name := Arg{Value: r.File, Span: r.Span}
-			if r.Schema == nil {
-				if _, tried := byPath[schemaPath(name)]; !tried {
-					var found []diag.Diagnostic
-					byPath[schemaPath(name)], found = configschema.Compile(name, w.readSchema)
-					report.Add(found...)
-				}
-				r.Schema = byPath[schemaPath(name)]
+			if _, tried := byPath[schemaPath(name)]; !tried {
+				var found []diag.Diagnostic
+				byPath[schemaPath(name)], found = configschema.Compile(name, w.readSchema)
+				report.Add(found...)
 			}
-			set = append(set, r.Schema)
+			r.Schema = byPath[schemaPath(name)]
 		}
-		sets = append(sets, set)
 	}
-	return sets
+}
+
+// schemas returns the schemas under `checks.schema` that apply to the image, as far as they are loaded.
+func (i *Image) schemas() (all []*configschema.Schema) {
+	for _, r := range slices.Concat(i.w.checks, i.checks) {
+		if r.Schema != nil {
+			all = append(all, r.Schema)
+		}
+	}
+	return all
+}
+
+// SchemaDefines reports whether a schema under `checks.schema` has the key at a path of the config, and whether it also
+// restricts its values. Only an image that was rendered has its schemas.
+func (i *Image) SchemaDefines(at directives.Path) (key, values bool) {
+	for _, s := range i.schemas() {
+		hasKey, hasValues := s.Defines(at)
+		key, values = key || hasKey, values || hasValues
+	}
+	return key, values
 }
 
 // schemaPath returns the path from the root for one that is relative to the file that it is written in.
@@ -94,20 +106,30 @@ func (w *Workspace) readSchema(name Arg) (*yamltree.Node, []diag.Diagnostic) {
 }
 
 // EditorSchemas returns the JSON Schemas for editors by the names of [schema.Names]. Below `config` they have the keys
-// of the schemas that `checks.schema` names. If one of those cannot be used, it returns only the faults.
+// of Image Customizer, and those of the schemas that `checks.schema` names. If one of those cannot be used, it returns
+// only the faults.
 func (w *Workspace) EditorSchemas() (map[string][]byte, []diag.Diagnostic) {
+	images := slices.DeleteFunc(slices.Clone(w.Images), (*Image).Converts)
+	if len(images) == 0 { // no image can be read yet
+		images = []*Image{{w: w}}
+	}
 	var report diag.Report
+	w.loadSchemas(images, &report)
+	if report.HasErrors() {
+		return nil, report.All()
+	}
+	builtin := map[bool]*configschema.Schema{}
 	var sets [][]*configschema.Schema
-	for _, set := range w.loadSchemas(w.Images, &report) {
+	for _, img := range images {
+		set := img.schemas()
+		closed := img.ChecksAllKeys() && set == nil // a schema may know more keys
+		if builtin[closed] == nil {
+			builtin[closed] = configschema.Builtin(closed)
+		}
+		set = append(set, builtin[closed])
 		if !slices.ContainsFunc(sets, func(other []*configschema.Schema) bool { return slices.Equal(set, other) }) {
 			sets = append(sets, set)
 		}
-	}
-	if sets == nil { // no image can be read yet
-		sets = w.loadSchemas([]*Image{{}}, &report)
-	}
-	if report.HasErrors() {
-		return nil, report.All()
 	}
 	out := map[string][]byte{}
 	for _, name := range schema.Names {

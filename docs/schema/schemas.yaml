@@ -384,6 +384,9 @@ checks:
   type: [object, "null"]
   additionalProperties: false
   properties:
+    imageCustomizer:
+      description: "`true` warns of every key and value that Image Customizer does not know. Without it, only likely mistakes get a warning."
+      type: [boolean, "null"]
     require:
       description: Patterns of places where there must be a value that is not null.
       allOf: [{ $ref: "#/definitions/textOrTexts" }]

@@ -43,6 +43,29 @@ func BenchmarkValidate(b *testing.B) {
 	bySize(b, func(l *lab) usage { return l.run(l.tailor, "validate", "-q") })
 }
 
+// BenchmarkBaseline compares a render into a new directory with that of the baseline. The two take turns at going
+// first. It needs the history of the repository.
+func BenchmarkBaseline(b *testing.B) {
+	programs := []string{program(b), released(b, baseline)}
+	for _, cells := range []int{8, 4_096} {
+		b.Run(strconv.Itoa(cells), func(b *testing.B) {
+			l := newLab(b, "", workspace(cells))
+			var times [2]runs
+			for round := 0; b.Loop(); round++ {
+				for _, i := range []int{round % 2, 1 - round%2} {
+					l.tailor = programs[i]
+					times[i] = append(times[i], l.render("out"))
+					l.remove("out")
+				}
+			}
+			b.ReportMetric(float64(times[0].wall())/float64(times[1].wall()), "x-baseline")
+			b.ReportMetric(float64(times[0].cpu())/float64(times[1].cpu()), "x-baseline-cpu")
+			b.ReportMetric(float64(times[1].wall().Microseconds())/1000, "baseline-ms")
+			b.ReportMetric(0, "ns/op")
+		})
+	}
+}
+
 // bySize measures something against the floor for every size.
 func bySize(b *testing.B, do func(*lab) usage) {
 	b.Helper()

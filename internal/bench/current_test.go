@@ -6,7 +6,7 @@ import (
 	"testing"
 )
 
-// baseline is the last release whose makefile had no script of its own.
+// baseline is the last release whose makefile had no script of its own, and that did not check keys.
 const baseline = "c01ae38"
 
 // BenchmarkCurrent compares how long `tailor build` and make take to find that 100 images are current, with the
@@ -52,6 +52,7 @@ func released(b *testing.B, revision string) string {
 	b.Helper()
 	l := &lab{b: b, workspace: "../.."}
 	dir := b.TempDir()
-	l.run("sh", "-ec", `git archive "$0" | tar -x -C "$1"; go build -C "$1" -buildvcs=false -o tailor .`, revision, dir)
+	l.run("sh", "-ec", `git archive "$0" | tar -x -C "$1"
+		CGO_ENABLED=0 go build -C "$1" -buildvcs=false -o tailor .`, revision, dir)
 	return filepath.Join(dir, "tailor")
 }

@@ -19,8 +19,9 @@ import (
 	"tailor/internal/long"
 )
 
-// TestEditor follows docs/how-to/editor.md in the example and in a new workspace, with the schema of the pinned Image
-// Customizer and the real YAML language server. TAILOR_YAML_SERVER must hold the path of that program.
+// TestEditor follows docs/how-to/editor.md with the real YAML language server: in a new workspace right after `init`,
+// and in the example with and without the schema of the pinned Image Customizer. TAILOR_YAML_SERVER must
+// hold the path of the server.
 func TestEditor(t *testing.T) {
 	long.Test(t)
 	t.Parallel()
@@ -32,16 +33,14 @@ func TestEditor(t *testing.T) {
 	runHelp(t, dir, `top='`+repository(t)+`'
 		ic=$(go list -C "$top/.ci/ic" -f '{{.Dir}}' \
 			github.com/microsoft/azure-linux-image-tools/toolkit/tools/imagecustomizerapi)
-		cp -R "$top/testdata/examples/appliance" example
-		mkdir new && (cd new && tailor init gizmo advanced)
-		for workspace in example new; do (
-			cd $workspace
-			cp "$ic/schema.json" ic.schema.json
-			grep -q '^checks:' tailor.yaml || echo 'checks:' >>tailor.yaml
-			sed -i.bak 's/^checks:/&\n  schema: ic.schema.json/' tailor.yaml
-			tailor validate --strict
-			tailor schema --write
-		); done`)
+		mkdir new && (cd new && tailor init gateway advanced)
+		cp -R "$top/testdata/examples/appliance" plain && (cd plain && tailor schema --write)
+		cp -R "$top/testdata/examples/appliance" example && cd example
+		cp "$ic/schema.json" ic.schema.json
+		grep -q '^checks:' tailor.yaml || echo 'checks:' >>tailor.yaml
+		sed -i.bak 's/^checks:/&\n  schema: ic.schema.json/' tailor.yaml
+		tailor validate --strict
+		tailor schema --write`)
 	s := startServer(t, program)
 
 	kinds := map[string]string{"tailor": "tailor.yaml", "image": "*/image.yaml", "fragment": "*/by-*/*.yaml"}
@@ -58,24 +57,43 @@ func TestEditor(t *testing.T) {
 		}
 	}
 
-	fragments := dir + "/example/gateway/by-edition/"
+	for _, workspace := range []string{"new", "plain", "example"} {
+		tryFragments(s, dir+"/"+workspace+"/gateway/by-edition/", workspace != "plain")
+	}
+}
+
+// tryFragments edits new fragments in a directory. marksKeys says whether the schema refuses unknown keys.
+func tryFragments(s *server, dir string, marksKeys bool) {
 	head := schema.Modeline("fragment", "gateway/by-edition") + "\nconfig:\n  os:\n"
 	for key, text := range map[string]string{
 		"pakages": "    pakages: { install: [vim] }",
 		"user":    "    users: { $append: [{ user: admin, uid: '${uid}' }] }",
 		"$sett":   "    hostname: { $sett: a }",
 	} {
-		if marks := s.open(fragments+key+".yaml", head+text); len(marks) != 1 || !strings.Contains(marks[0].Message, key) {
-			t.Errorf("%s: the marks are %v", key, marks)
+		marks := s.open(dir+key+".yaml", head+text)
+		if !marksKeys && key != "$sett" {
+			key = ""
+		}
+		if (key == "") != (len(marks) == 0) || len(marks) > 1 || key != "" && !strings.Contains(marks[0].Message, key) {
+			s.t.Errorf("%s: the marks of %s are %v", dir, text, marks)
 		}
 	}
+	right := "    hostname: a\n    selinux: { mode: { $set: '${mode}' } }\n    modules: [{ options: { a: b } }]\n" +
+		"  storage: { disks: [{ partitions: [{ size: grow }, { size: 4G, type: esp }] }],\n" +
+		"    filesystems: [{ mountPoint: / }] }"
+	if marks := s.open(dir+"right.yaml", head+right); len(marks) > 0 {
+		s.t.Errorf("%s: a right fragment is marked: %v", dir, marks)
+	}
 	for key, text := range map[string]string{
+		"hostname":        "    ",
 		"install":         "    packages:\n      ",
 		"secondaryGroups": "    users:\n      $append:\n        - name: a\n          ",
 		"$remove":         "    packages:\n      install:\n        $",
+		"enforcing":       "    selinux:\n      mode: ",
+		"xbootldr":        "  storage:\n    disks:\n      - partitions:\n          - type: ",
 	} {
-		if offers := s.complete(fragments+key+".yaml", head+text); !slices.Contains(offers, offer{key}) {
-			t.Errorf("%s is not among %v", key, offers)
+		if offers := s.complete(dir+key+".yaml", head+text); !slices.Contains(offers, offer{key}) {
+			s.t.Errorf("%s: %s is not among %v", dir, key, offers)
 		}
 	}
 }

@@ -70,6 +70,12 @@ func TestImageCustomizerAcceptsTemplates(t *testing.T) {
 				t.Fatalf("tailor init: %v\n%s", err, report)
 			}
 
+			if template == "advanced" { // a fragment adds a partition as the manual of Image Customizer shows one
+				put(t, dir, "gizmo/by-edition/lab.yaml", 0o644, "config:\n  storage:\n"+
+					"    disks: [{ partitions: [{ id: data, size: 1G }] }]\n"+
+					"    filesystems: [{ deviceId: data, type: ext4, mountPoint: /data }]\n")
+			}
+
 			run(t, tailor, "render", "--strict", "--manifest", dir)
 
 			rendered := 0
@@ -137,6 +143,7 @@ func TestValidateWithImageCustomizer(t *testing.T) {
 
 	want := "gateway/by-channel/stable.yaml:3:30: error[T0625]: `imagecustomizer` refuses the config: " +
 		"invalid selinux value (bogus)\n" +
+		"recovery/by-media/network.yaml:4:7: warning[T0480]: Image Customizer has no key `config.os.packages.instal`\n" +
 		"recovery/by-media/network.yaml:4:7: error[T0625]: `imagecustomizer` refuses the config: " +
 		"field instal not found in type imagecustomizerapi.Packages\n"
 	if diff := cmp.Diff(want, string(report)); diff != "" {

@@ -59,6 +59,10 @@ var layers = []layer{
 		"internal/configschema", withTrees("directives", "internal/ic", "internal/template", "internal/yamledit"),
 		"knows JSON Schemas and no workspace",
 	},
+	{
+		"internal/keycheck", withTrees("directives", "internal/ic", "internal/template", "internal/yamledit"),
+		"compares one config with the keys of Image Customizer",
+	},
 	{"internal/checks", withTrees("internal/configschema", "directives"), "holds a config to rules and knows no cell"},
 	{"render", tasks(""), "plans and renders, and knows no task"},
 

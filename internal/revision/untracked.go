@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"path"
+	"slices"
 	"strings"
 )
 
@@ -37,6 +38,24 @@ func IgnoredAmong(ctx context.Context, dir string, names []string) map[string]bo
 	ignored := map[string]bool{}
 	for name := range strings.FieldsFuncSeq(string(out), func(r rune) bool { return r == 0 }) {
 		ignored[path.Clean(name)] = true
+	}
+	return ignored
+}
+
+// IgnoredFiles is [IgnoredAmong] for files that exist. Unlike that, it goes on after a path in a submodule or behind a
+// symbolic link, which it counts as not ignored.
+func IgnoredFiles(ctx context.Context, dir string, names []string) map[string]bool {
+	const perCall = 500 // to stay below the limit of a command line
+	ignored := map[string]bool{}
+	for some := range slices.Chunk(names, perCall) {
+		args := append([]string{"-z", "--others", "--ignored", "--exclude-standard", "--"}, some...)
+		out, err := git{dir: dir}.run(ctx, "ls-files", args...)
+		if err != nil {
+			break
+		}
+		for name := range strings.FieldsFuncSeq(out, func(r rune) bool { return r == 0 }) {
+			ignored[name] = true
+		}
 	}
 	return ignored
 }

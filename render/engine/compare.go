@@ -16,13 +16,25 @@ type CompareOptions struct {
 	From render.Arg
 	// To is a revision or a directory, by default the working tree.
 	To render.Arg
+	// Public says that the result of [Diff] will be published, as in a pull request. Diff then warns of included files
+	// that git ignores.
+	Public bool
 }
+
+// sides returns the two workspaces.
+func (c CompareOptions) sides() compare.Options { return compare.Options{From: c.From, To: c.To} }
 
 // Diff says how the selected cells differ between two workspaces. If the selection is two slugs and nothing else, it
 // compares these.
 func Diff(ctx context.Context, o Options, c CompareOptions) (*diff.Result, Diagnostics) {
 	return call(ctx, o, func(ctx context.Context, s *run) (*diff.Result, error) {
-		result, err := s.sides.Diff(ctx, compare.Options(c))
+		result, err := s.sides.Diff(ctx, c.sides())
+		if c.Public && result != nil && !result.None() {
+			s.sides.WarnOfIgnored(ctx, "this diff")
+			if !s.OK() {
+				return nil, nil
+			}
+		}
 		if now := s.sides.WorkingTree(); result != nil && now != nil {
 			s.noteEdits(ctx, now.Plan.Workspace(), len(now.Cells), func(i int) *bundle.Config { return &now.Cells[i].Config })
 		}
@@ -41,7 +53,7 @@ type Effect struct {
 // Affected says which images must be built again. [Options.Names] may also have files in place of revisions.
 func Affected(ctx context.Context, o Options, c CompareOptions) (*Effect, Diagnostics) {
 	return call(ctx, o, func(ctx context.Context, s *run) (*Effect, error) {
-		effect, err := s.sides.Affected(ctx, compare.Options(c))
+		effect, err := s.sides.Affected(ctx, c.sides())
 		return (*Effect)(effect), err
 	})
 }

@@ -88,6 +88,7 @@ func Export(ctx context.Context, o Options, r RenderOptions) (*Rendered, Diagnos
 		d := s.newDelivery("export", r)
 		return withPlan(ctx, s, func(w *render.Workspace, plan *render.Plan) (*Rendered, error) {
 			s.keepExported(w, plan)
+			s.Report.Add(task.IgnoredIncludes(ctx, plan, "the exported configs")...)
 			return d.deliver(ctx, w, plan, exportOptions(w, r.OutputDir))
 		})
 	})

@@ -16,6 +16,7 @@ import (
 	"tailor/render"
 	"tailor/render/diff"
 	"tailor/render/internal/checkwith"
+	"tailor/render/internal/task"
 	"tailor/render/output"
 	"tailor/render/report"
 )
@@ -38,7 +39,7 @@ func Report(ctx context.Context, o Options, r ReportOptions) ([]byte, Diagnostic
 		}
 		return withPlan(ctx, s, func(_ *render.Workspace, plan *render.Plan) ([]byte, error) {
 			renderings := plan.Render()
-			if !s.OK() {
+			if !s.OK(task.IgnoredIncludes(ctx, plan, "the report")...) {
 				return nil, nil
 			}
 			return s.page(ctx, r, plan, func() (*report.Data, error) {
@@ -53,6 +54,10 @@ func (s *run) reportChanges(ctx context.Context, r ReportOptions) ([]byte, error
 	from, to, err := s.sides.Since(ctx, r.From)
 	if err != nil || !s.OK() {
 		return nil, err
+	}
+	s.sides.WarnOfIgnored(ctx, "the report")
+	if !s.OK() {
+		return nil, nil
 	}
 	return s.page(ctx, r, to.Plan, func() (*report.Data, error) {
 		renderings := renderingsOf(to.Cells)

@@ -12,7 +12,7 @@ import (
 	"tailor/render/output"
 )
 
-// WriteSchemas brings the schemas for editors in the workspace up to date. They get the keys of `checks.schema`.
+// WriteSchemas brings the schemas for editors in the workspace up to date. See [render.Workspace.EditorSchemas].
 func WriteSchemas(ctx context.Context, o Options) (*Summary, Diagnostics) {
 	return edit(ctx, o, func(ctx context.Context, s *editing) error {
 		return s.inSources(ctx, false, func() error { return s.writeSchemas(ctx) })

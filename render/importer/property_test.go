@@ -61,7 +61,7 @@ func TestImportIsEqual(t *testing.T) {
 // compares what export writes, and the new workspace must give no warning.
 func TestRepositoryIsEqual(t *testing.T) {
 	t.Parallel()
-	const allowed = "warnings: { T0131: off }\n" // the configs have empty items
+	const allowed = "warnings: { T0131: off, T0481: off }\n" // the configs have empty items, and sizes without a unit
 	for seed := range long.Rounds(5, 30) {
 		dir := t.TempDir()
 		configs := repository(maker{rand.New(rand.NewPCG(uint64(seed), 1))})

@@ -55,8 +55,8 @@ func (l *Linter) addClaim(p directives.Place, f *facts) {
 	l.hasClaims.Store(true)
 }
 
-// inspect answers the claims of the layers of a config.
-func (l *Linter) inspect(r render.Rendering) {
+// answerClaims answers the claims of the layers of a config.
+func (l *Linter) answerClaims(r render.Rendering) {
 	if !l.hasClaims.Load() {
 		return
 	}

@@ -6,6 +6,7 @@ import (
 	"tailor/directives"
 	"tailor/internal/checks"
 	"tailor/internal/diag"
+	"tailor/internal/keycheck"
 	"tailor/internal/yamltree"
 	"tailor/matrix"
 	"tailor/render"
@@ -34,6 +35,8 @@ type lint struct {
 	contest func(*Linter, directives.Place, []directives.Event)
 	// effect gets what one contribution did, while it has open [questions].
 	effect func(*Linter, directives.Event, *facts)
+	// config gets each finished config of the selected cells. Several goroutines call it, and it must be quick.
+	config func(*Linter, render.Rendering)
 }
 
 func codes(all ...diag.Code) []diag.Code { return all }
@@ -48,6 +51,8 @@ func ofMerges() []lint {
 		{codes: codes(render.CodeLostDefault), doc: "a default that is replaced whole", contest: (*Linter).defaultLost},
 		{codes: codes(render.CodeUnorderedSet), doc: "overrides of equal rank", contest: (*Linter).unorderedSet},
 		{codes: codes(render.CodeNamesake), doc: "two items for one thing", merge: (*Linter).namesakes},
+		{codes: codes(render.CodeSecondDisk), doc: "a disk that is appended to another", merge: (*Linter).secondDisk},
+		{codes: codes(render.CodeUndone), doc: "an item that an earlier one undoes", config: (*Linter).opposites},
 		{codes: codes(render.CodeIdleSet), doc: "a `$set` that changes nothing", effect: (*Linter).idleSet},
 		{codes: codes(render.CodeKeyNowhere), doc: "a `$merge` by a key that no item has", effect: (*Linter).keyNowhere},
 		{
@@ -68,7 +73,7 @@ func ofMerges() []lint {
 		},
 		{
 			codes: codes(render.CodeAfterFill, render.CodeLeftEmpty), doc: "an edit that does not hold in the end",
-			merge: (*Linter).noteClaims, finish: (*Linter).reportIdle, mayFail: true,
+			merge: (*Linter).noteClaims, config: (*Linter).answerClaims, finish: (*Linter).reportIdle, mayFail: true,
 		},
 	}
 }
@@ -108,6 +113,11 @@ func ofFiles() []lint {
 			merge: (*Linter).negatedItems, document: (*Linter).foreignNames,
 		},
 		{codes: codes(render.CodeConflictMarker), doc: "a merge conflict in a text", image: (*Linter).conflictMarkers},
+		{
+			codes:  codes(keycheck.CodeKey, keycheck.CodeValue, keycheck.CodeShape),
+			doc:    "what Image Customizer does not know",
+			config: (*Linter).checkKeys, finish: (*Linter).reportKeys,
+		},
 		// Add a lint here: the next one passes over the files that have a warning by then.
 		{codes: codes(render.CodeIdleConfig), doc: "a fragment that changes nothing", finish: (*Linter).idleConfigs},
 		{codes: codes(checks.CodeIdle), doc: "a check of no value", finish: (*Linter).idleChecks},

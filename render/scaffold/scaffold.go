@@ -20,6 +20,7 @@ import (
 
 	"tailor/docs/schema"
 	"tailor/fragments"
+	"tailor/internal/configschema"
 	"tailor/internal/layout"
 	"tailor/internal/source"
 	"tailor/internal/yamltree"
@@ -27,6 +28,9 @@ import (
 
 //go:embed templates
 var templates embed.FS
+
+// allKeys is the setting of templates/tailor.yaml that a lone image must have itself.
+const allKeys = "  imageCustomizer: true # warn of every unknown key and value, not only of likely typos\n"
 
 // Names are the templates for a workspace, the simplest first.
 var Names = []string{"simple", "base", "advanced"}
@@ -53,10 +57,11 @@ func Workspace(template, name string) (files, schemas []File, next [][]string) {
 		{"tailor render", "write every config below out/"},
 		{"tailor add axis edition home pro", "make two configs of it, one for each edition"},
 	}
-	files, schemas = []File{file("tailor.yaml", "tailor.yaml", name)}, forEditors(schema.Names...)
+	files, kinds := []File{file("tailor.yaml", "tailor.yaml", name)}, schema.Names
 	switch template {
 	case "simple":
-		files, schemas = []File{file("image.yaml", "image.yaml", name)}, forEditors("image", "fragment")
+		files, kinds = []File{file("image.yaml", "image.yaml", name)}, []string{"image", "fragment"}
+		files[0].words = append(files[0].words, "\nchecks:\n", "\nchecks:\n"+allKeys)
 	case "base":
 		files = append(files, file("image.yaml", path.Join(name, "image.yaml"), name))
 	case "advanced":
@@ -69,14 +74,14 @@ func Workspace(template, name string) (files, schemas []File, next [][]string) {
 		}
 		next = [][]string{{"tailor explain " + name + "_pro_arm64_cosi", "show what this config is made of"}, next[0]}
 	}
-	return files, schemas, next
+	return files, forEditors(kinds...), next
 }
 
-// forEditors returns files with schemas.
+// forEditors returns the files that `tailor schema --write` writes in a new workspace.
 func forEditors(schemas ...string) []File {
-	files := make([]File, len(schemas))
+	files, keys := make([]File, len(schemas)), [][]*configschema.Schema{{configschema.Builtin(true)}}
 	for i, name := range schemas {
-		files[i] = File{Path: schema.Path(name), FS: schema.FS(), Template: name + ".json"}
+		files[i] = Text(schema.Path(name), string(configschema.ForEditor(schema.Text(name), keys)))
 	}
 	return files
 }

@@ -183,3 +183,25 @@ func (s *Run) WorkingTree() *Side {
 	}
 	return nil
 }
+
+// WarnOfIgnored calls [task.IgnoredIncludes] for all sides. A revision gets ignored files from the working tree, so
+// the change that stops using a secret shows it as the old value.
+func (s *Run) WarnOfIgnored(ctx context.Context, output string) {
+	warned, off := map[string]bool{}, false
+	for _, d := range slices.Backward(s.sides) { // the newest side first
+		if d.Plan == nil {
+			continue
+		}
+		off = off || d.report.Off[render.CodeIgnoredInclude]
+		for _, warning := range task.IgnoredIncludes(ctx, d.Plan, output) {
+			switch {
+			case off || warned[warning.Message]:
+			case d.past:
+				d.notes = append(d.notes, warning)
+			default:
+				d.report.Add(warning)
+			}
+			warned[warning.Message] = true
+		}
+	}
+}

@@ -5,8 +5,7 @@ name: NAME
 params:
   product: NAME
 
-# Below `config:` are the keys of Image Customizer. To check and complete them, copy its imagecustomizerapi/schema.json
-# beside this file, add `schema: schema.json` under `checks:`, and run `tailor schema --write`.
+# Below `config:` are the keys of Image Customizer. Your editor completes them, and `tailor validate` checks them.
 config:
   os:
     hostname: ${name}

@@ -7,6 +7,10 @@ defaults:
   outputs:
     - format: cosi
 
+# Warn of every key and value that Image Customizer does not know, not only of likely typos.
+checks:
+  imageCustomizer: true
+
 # `tailor export` begins each config with a comment that names its source, and stops at an edit that is not absorbed.
 export:
   header: true

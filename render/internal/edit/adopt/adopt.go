@@ -56,6 +56,7 @@ type Import struct {
 	lone      []string          // directories with an image that no tailor.yaml lists
 	neighbors []string          // those that a new tailor.yaml finds by default
 	notes     string            // of the proof
+	unknown   string            // what kept `checks.imageCustomizer` out of a new tailor.yaml
 	above     int               // how many directories above the root the configs reach
 }
 

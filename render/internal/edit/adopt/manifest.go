@@ -10,6 +10,7 @@ import (
 	"github.com/bmatcuk/doublestar/v4"
 
 	"tailor/internal/diag"
+	"tailor/internal/keycheck"
 	"tailor/internal/layout"
 	"tailor/internal/relpath"
 	"tailor/internal/yamledit"
@@ -46,7 +47,10 @@ func (im *Import) writeManifest() error {
 		}
 	}
 	if im.before == nil {
-		const text = "schemaVersion: 1\nexport:\n  header: true\n  edits: keep\n"
+		text := "schemaVersion: 1\nexport:\n  header: true\n  edits: keep\n"
+		if im.unknown = im.firstUnknown(); im.unknown == "" {
+			text += "checks:\n  imageCustomizer: true\n"
+		}
 		im.Set.IgnoreOutputs()
 		if err := im.Set.Create(im.Place.Marker, []byte(text)); err != nil {
 			return err
@@ -69,6 +73,19 @@ func (im *Import) writeManifest() error {
 		}
 		return root
 	})
+}
+
+// firstUnknown says where a config first has a key or value that Image Customizer does not know, or returns "".
+func (im *Import) firstUnknown() string {
+	for _, img := range im.Images {
+		checker := keycheck.Checker{Strict: true}
+		for _, c := range img.Configs {
+			if mistakes := checker.Check(c.Root); mistakes != nil {
+				return "`" + mistakes[0].At.String() + "` in " + im.Set.Shown(path.Join(img.Dir, path.Base(c.File.Path)))
+			}
+		}
+	}
+	return ""
 }
 
 // checkExcluded reports the images that `images.exclude` would leave out.

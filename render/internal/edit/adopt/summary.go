@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"tailor/internal/diag"
+	"tailor/internal/ic"
 	"tailor/internal/layout"
 	"tailor/render/importer"
 	"tailor/render/internal/edit/changeset"
@@ -157,6 +158,10 @@ func (im *Import) remarks(dryRun bool) []string {
 	if im.before != nil && im.before.Settings.BundleRoot != im.Settings.BundleRoot {
 		out = append(out, "`render.bundleRoot` becomes `"+im.Settings.BundleRoot+
 			"`, so `tailor render` writes the configs of all images to other paths")
+	}
+	if im.unknown != "" {
+		out = append(out,
+			"`checks.imageCustomizer` is left out: Image Customizer "+ic.Version+" would refuse "+im.unknown)
 	}
 	out = append(out, "`tailor build` needs an `input.image` in each config, or a `base` in image.yaml")
 	slices.Sort(flags)

@@ -10,10 +10,15 @@ matrix:
 # Values for ${...}. Fragments may change them, as by-edition/pro.yaml does.
 params:
   product: NAME
-  diskSize: 4G
+  rootSize: 4G
 
-# Below `config:` are the keys of Image Customizer. To check and complete them, copy its imagecustomizerapi/schema.json
-# beside this file, add `schema: schema.json` under `checks:`, and run `tailor schema --write`.
+# Lists are appended, so a fragment's `disks:` would add a second disk. With these policies it changes the first one:
+# a partition with a new id is added, and one with a known id is merged.
+merge:
+  - { at: storage.disks, list: index }
+  - { at: "storage.disks[*].partitions", list: "key:id" }
+
+# Below `config:` are the keys of Image Customizer. Your editor completes them, and `tailor validate` checks them.
 config:
   # The content of the file goes here. Its path starts at this directory.
   storage:

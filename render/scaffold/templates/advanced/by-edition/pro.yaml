@@ -1,6 +1,6 @@
 # Applies where edition=pro. To change a value of image.yaml, write `$set`: two different values are an error.
 params:
-  diskSize:
+  rootSize:
     $set: 16G
 
 config:

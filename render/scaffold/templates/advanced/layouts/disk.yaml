@@ -2,13 +2,12 @@
 bootType: efi
 disks:
   - partitionTableType: gpt
-    maxSize: ${diskSize}
     partitions:
       - id: esp
         type: esp
         size: 64M
       - id: root
-        size: grow
+        size: ${rootSize}
 filesystems:
   - deviceId: esp
     type: fat32

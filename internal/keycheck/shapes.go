@@ -1,0 +1,135 @@
+package keycheck
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"tailor/internal/diag"
+	"tailor/internal/ic"
+	"tailor/internal/template"
+	"tailor/internal/yamledit"
+	"tailor/internal/yamltree"
+)
+
+// hasShape reports whether Image Customizer's YAML reader can decode a value into a type, whatever is inside it.
+func hasShape(n *yamltree.Node, t *ic.Type) bool {
+	switch {
+	case n.Kind == yamltree.Map:
+		return t.Shape == ic.Map
+	case n.Kind == yamltree.List:
+		return t.Shape == ic.List
+	case t.Shape == ic.Text || t.OrText || n.Type == yamltree.Null:
+		return true
+	case t.Shape == ic.Integer:
+		return n.Type == yamltree.Int || n.Type == yamltree.Float // the reader drops the fraction
+	}
+	return t.Shape == ic.Boolean && (n.Type == yamltree.Bool || isOldBoolean(n.Value))
+}
+
+// isOldBoolean reports whether a text is a boolean of YAML 1.1, which the reader takes where it expects a boolean.
+func isOldBoolean(text string) bool {
+	return slices.Contains(strings.Fields("y Y yes Yes YES on On ON n N no No NO off Off OFF"), text)
+}
+
+// wrongShape reports a value that does not have the shape of its type. key is nil for an item.
+func (c *Checker) wrongShape(n *yamltree.Node, key *yamltree.Key, t *ic.Type) {
+	want := [...]string{
+		ic.Text: "a text", ic.Integer: "a number", ic.Boolean: "a boolean", ic.List: "a list", ic.Map: "a map",
+	}[t.Shape]
+	if t.OrText {
+		want += " or a text"
+	}
+	got := "a text"
+	switch {
+	case n.Kind != yamltree.Scalar:
+		got = "a " + n.Kind.String()
+	case n.Type == yamltree.Bool:
+		got = "a boolean"
+	case n.Type == yamltree.Int || n.Type == yamltree.Float:
+		got = "a number"
+	}
+	c.warn(n, diag.Diagnostic{
+		Code: CodeShape, Message: "`" + c.subject() + "` must be " + want + ", not " + got, Labels: labelOf(n, key),
+		Help: shapeHelp(n, key, t),
+	})
+}
+
+// shapeHelp says how to write a value with the shape of its type.
+func shapeHelp(n *yamltree.Node, key *yamltree.Key, t *ic.Type) string {
+	switch {
+	case t.Shape == ic.List:
+		return listHelp(n, key, t)
+	case len(n.Items) == 1 && fits(n.Items[0], t):
+		return "write the item without the list around it: remove the `- ` or the brackets"
+	case t.Shape == ic.Map:
+		return mapHelp(n, key, t)
+	case t.Shape == ic.Boolean:
+		return "write `true` or `false`, without quotes"
+	case t.Shape == ic.Integer:
+		return numberHelp(n)
+	case t.Values != nil || t.Syntax != nil:
+		return "write " + allowedValues(t)
+	case n.Kind == yamltree.Map && key == nil:
+		return "put quotes around a text that has `: ` in it"
+	}
+	return "write one text"
+}
+
+func listHelp(n *yamltree.Node, key *yamltree.Key, t *ic.Type) string {
+	switch {
+	case n.Kind == yamltree.Map && fits(n, t.Item):
+		return "put `- ` before `" + n.Entries[0].Key.Name + "`, and indent the other keys of the item to match"
+	case t.Item.Shape == ic.Map:
+		return "write a list of maps; their keys are " + diag.List(t.Item.KeyNames())
+	case canQuote(n) && !strings.ContainsAny(n.Value, " ,"):
+		return "write `" + key.Name + ": [" + asWritten(n) + "]`"
+	}
+	return "write each item on its own line, with `- ` before it"
+}
+
+func mapHelp(n *yamltree.Node, key *yamltree.Key, t *ic.Type) string {
+	if t.Keys == nil {
+		return "write a line `NAME: VALUE` for each entry, without `- `"
+	}
+	var takers []string // the keys that the value may have been meant for
+	for _, k := range t.Keys {
+		isName := key == nil && k.Name == t.Keys[0].Name && (k.Name == "name" || k.Name == "path")
+		isMainList := k.Type.Shape == ic.List && !strings.HasSuffix(k.Name, ic.ListFilesSuffix)
+		if fits(n, k.Type) && (len(t.Keys) == 1 || isName || isMainList) {
+			takers = append(takers, k.Name)
+		}
+	}
+	switch {
+	case takers == nil:
+		return "write a map; its keys are " + diag.List(t.KeyNames())
+	case !canQuote(n):
+		return "put the " + n.Kind.String() + " below the key " + diag.Either(takers)
+	case key == nil:
+		return "write `{ " + takers[0] + ": " + asWritten(n) + " }` as the item"
+	}
+	return "write `" + key.Name + ": { " + takers[0] + ": " + asWritten(n) + " }`"
+}
+
+func numberHelp(n *yamltree.Node) string {
+	switch _, err := strconv.Atoi(n.Value); {
+	case err != nil:
+		return "write a whole number"
+	case template.Is(n.Span.Text()):
+		return "only a `${param}` that stands alone, without quotes, gives a number, and only if the param is one"
+	}
+	return "write it without quotes"
+}
+
+// canQuote reports whether a help can repeat a value: it is a scalar on one line of a YAML file.
+func canQuote(n *yamltree.Node) bool {
+	return n.Kind == yamltree.Scalar && n.Style != yamltree.Whole && !strings.Contains(n.Span.Text(), "\n")
+}
+
+// asWritten returns a scalar as its author wrote it, with its `${...}`, in a form that can stand between brackets.
+func asWritten(n *yamltree.Node) string {
+	if n.Style != yamltree.Plain || n.Span.IsZero() {
+		return n.Span.Text()
+	}
+	return yamledit.Flow(yamltree.NewScalar(n.Span.Text(), n.Type, yamltree.Plain, n.Span))
+}

@@ -1,0 +1,89 @@
+package task
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"path"
+	"path/filepath"
+	"slices"
+
+	"tailor/directives"
+	"tailor/internal/diag"
+	"tailor/internal/revision"
+	"tailor/internal/source"
+	"tailor/internal/yamledit"
+	"tailor/render"
+)
+
+// inclusion is the first place that brings a file into the configs of an image.
+type inclusion struct {
+	image *render.Image
+	at    source.Span // of the directive: messages must not show the content
+	text  string      // the path as `$text` has it, or ""
+}
+
+// IgnoredIncludes warns of the files that the selected cells include and git ignores. People keep secrets in
+// such files, and output names something that they publish, such as "the report".
+func IgnoredIncludes(ctx context.Context, plan *render.Plan, output string) (warnings []diag.Diagnostic) {
+	w, uses := plan.Workspace(), inclusions(plan)
+	root, _ := filepath.EvalSymlinks(w.Dir())
+	targets, asked := map[string]string{}, map[string]bool{}
+	for name, use := range uses {
+		targets[name] = resolve(root, name)
+		asked[targets[name]], asked[use.image.Path] = true, true
+	}
+	ignored := revision.IgnoredFiles(ctx, w.Dir(), slices.Sorted(maps.Keys(asked)))
+	for _, name := range slices.Sorted(maps.Keys(uses)) {
+		use := uses[name]
+		// If the whole image is ignored, nothing says that this file is secret.
+		if !ignored[targets[name]] || ignored[use.image.Path] {
+			continue
+		}
+		file := yamledit.Flow(yamledit.String(cmp.Or(use.text, "FILE")))
+		d := diag.Warn(render.CodeIgnoredInclude, use.at,
+			"git ignores `"+name+"`, but its content can get into "+output,
+			"let Image Customizer read a secret itself. For a password, write\n"+
+				"`password: { type: hashed-file, value: "+file+" }`, and `generated: ["+file+"]` in image.yaml")
+		d.Notes = []string{"any other secret file can be the `source` of an item in `additionalFiles`"}
+		warnings = append(warnings, d)
+	}
+	return warnings
+}
+
+// resolve follows the symbolic links in a path from root, as long as they stay below it.
+func resolve(root, name string) string {
+	if target, err := filepath.EvalSymlinks(filepath.Join(root, name)); err == nil {
+		if below, err := filepath.Rel(root, target); err == nil && filepath.IsLocal(below) {
+			return filepath.ToSlash(below)
+		}
+	}
+	return name
+}
+
+// inclusions returns the files that the selected cells include, by their paths from the root.
+func inclusions(plan *render.Plan) map[string]inclusion {
+	uses := map[string]inclusion{}
+	var addIncludes func(*render.Image, []directives.Include)
+	addIncludes = func(img *render.Image, includes []directives.Include) {
+		for _, in := range includes {
+			use := inclusion{image: img, at: in.Site}
+			if in.Directive == directives.KeyText {
+				use.text = in.Path
+			}
+			name := path.Join(img.Dir, in.Path)
+			uses[name] = cmp.Or(uses[name], use)
+			addIncludes(img, in.Includes)
+		}
+	}
+	seen := map[*render.Layer]bool{}
+	for _, c := range plan.Cells {
+		for _, layer := range c.Layers {
+			if len(layer.Includes) > 0 && !seen[layer] {
+				seen[layer] = true
+				addIncludes(c.Image, layer.Includes)
+			}
+		}
+	}
+	return uses
+}
