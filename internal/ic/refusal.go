@@ -85,24 +85,23 @@ func (r Refusal) Find(config *yamltree.Node) []*yamltree.Node {
 
 // Sections returns the parts of a config that the error names, directly or by one of their keys. A part is a top-level
 // key, or a key of `os`, since those have little to do with each other.
-func (r Refusal) Sections(config *yamltree.Node) (sections []yamltree.Path) {
+func (r Refusal) Sections() (sections []yamltree.Path) {
 	words := refusalSyntax().word.FindAllString(strings.ToLower(strings.Join(r, "\n")), -1)
 	isNamed := func(key string) bool { // every error says `image`
 		key = strings.ToLower(key)
 		return key != "image" && (slices.Contains(words, key) || slices.Contains(words, strings.TrimSuffix(key, "s")))
 	}
-	for _, section := range config.Entries {
-		at := yamltree.Path{}.Key(section.Key.Name)
-		keys := section.Value.Keys()
-		if section.Key.Name == LayoutKey { // its errors often name nothing but a partition
+	for _, section := range Config.Keys {
+		at, keys := yamltree.Path{}.Key(section.Name), section.Type.KeyNames()
+		if section.Name == LayoutKey { // its errors often name nothing but a partition
 			keys = append(keys, "partitions")
 		}
 		switch named := slices.DeleteFunc(keys, func(key string) bool { return !isNamed(key) }); {
-		case section.Key.Name == "os":
+		case section.Name == "os":
 			for _, key := range named {
 				sections = append(sections, at.Key(key))
 			}
-		case len(named) > 0 || isNamed(section.Key.Name):
+		case len(named) > 0 || isNamed(section.Name):
 			sections = append(sections, at)
 		}
 	}

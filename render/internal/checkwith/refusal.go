@@ -37,13 +37,14 @@ func refusal(program string, config bundle.Config, said, end string) []diag.Diag
 			out = append(out, d)
 		}
 	}
+	chain := ic.ParseRefusal(said)
+	files := contributors(config, chain.Sections())
 	if len(out) == 0 {
-		chain := ic.ParseRefusal(said)
 		d := fault(source.NewPath(config.Cell.Image.Path).Whole(), chain.Cause())
 		if values := chain.Find(config.Config); len(values) > 0 {
 			d.Labels = candidates(values)
-		} else if labels := contributors(config, chain.Sections(config.Config)); len(labels) > 0 {
-			d.Labels = labels
+		} else if len(files) > 0 {
+			d.Labels = files
 		}
 		out = append(out, d)
 	}
@@ -53,6 +54,9 @@ func refusal(program string, config bundle.Config, said, end string) []diag.Diag
 	}
 	slug := config.Output.Slug
 	out[0].Notes = []string{"for " + slug + " the command ended with " + end + " and printed" + prints}
+	if program == ic.Program && !strings.Contains(said, "line ") { // the place is only a guess
+		out[0].Notes = append(otherFiles(files, out[0].Labels), out[0].Notes...)
+	}
 	out[0].Help = "`tailor explain " + slug + " --blame` prints the config with the place of every line"
 	return out
 }
@@ -94,4 +98,18 @@ func contributors(config bundle.Config, sections []yamltree.Path) (labels []diag
 	}
 	slices.Reverse(labels)
 	return labels
+}
+
+// otherFiles returns a note that names the files of some contributors, without those that an error shows already.
+func otherFiles(contributors, shown []diag.Label) []string {
+	var names []string
+	for _, c := range contributors {
+		if !slices.ContainsFunc(shown, func(l diag.Label) bool { return l.Span.File == c.Span.File }) {
+			names = append(names, c.Span.File.Path)
+		}
+	}
+	if names == nil {
+		return nil
+	}
+	return []string{"the cause may also be in another file that contributes here: " + diag.Either(names)}
 }
