@@ -197,11 +197,24 @@ func (s *Run) WarnOfIgnored(ctx context.Context, output string) {
 			switch {
 			case off || warned[warning.Message]:
 			case d.past:
-				d.notes = append(d.notes, warning)
+				d.warnOfOldSecret(warning)
 			default:
 				d.report.Add(warning)
 			}
 			warned[warning.Message] = true
 		}
 	}
+}
+
+// warnOfOldSecret reports an ignored file that only the earlier side includes. Unlike the other warnings of that side,
+// it fails a strict run: the output would still have the secret.
+func (d *Side) warnOfOldSecret(warning diag.Diagnostic) {
+	warning.Notes = nil
+	warning.Help = "the file is no longer included, but appears as the old value: do not publish this"
+	if d.run.Strict {
+		warning.Severity = diag.Error
+		d.report.Add(warning)
+		return
+	}
+	d.notes = append(d.notes, warning)
 }

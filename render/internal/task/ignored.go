@@ -43,9 +43,11 @@ func IgnoredIncludes(ctx context.Context, plan *render.Plan, output string) (war
 		file := yamledit.Flow(yamledit.String(cmp.Or(use.text, "FILE")))
 		d := diag.Warn(render.CodeIgnoredInclude, use.at,
 			"git ignores `"+name+"`, but its content can get into "+output,
-			"let Image Customizer read a secret itself. For a password, write\n"+
-				"`password: { type: hashed-file, value: "+file+" }`, and `generated: ["+file+"]` in image.yaml")
-		d.Notes = []string{"any other secret file can be the `source` of an item in `additionalFiles`"}
+			"let Image Customizer read a secret itself: add `generated: ["+file+"]` to image.yaml, and write\n"+
+				"for a password: `password: { type: hashed-file, value: "+file+" }`, "+
+				"or `plain-text-file` for a plain one\n"+
+				"for a file in the image: `source: "+file+"` in place of `content`")
+		d.Notes = []string{"if the file is not secret, commit it, or turn this warning off"}
 		warnings = append(warnings, d)
 	}
 	return warnings
