@@ -143,7 +143,8 @@ func TestValidateWithImageCustomizer(t *testing.T) {
 
 	want := "gateway/by-channel/stable.yaml:3:30: error[T0625]: `imagecustomizer` refuses the config: " +
 		"invalid selinux value (bogus)\n" +
-		"recovery/by-media/network.yaml:4:7: warning[T0480]: Image Customizer has no key `config.os.packages.instal`\n" +
+		"recovery/by-media/network.yaml:4:7: warning[T0480]: " +
+		"Image Customizer has no key `config.os.packages.instal`\n" +
 		"recovery/by-media/network.yaml:4:7: error[T0625]: `imagecustomizer` refuses the config: " +
 		"field instal not found in type imagecustomizerapi.Packages\n"
 	if diff := cmp.Diff(want, string(report)); diff != "" {

@@ -30,7 +30,8 @@ type Opposite struct {
 	Noun, Suffix string
 }
 
-// Opposites are all such pairs. The keys are verbs.
+// Opposites are all such pairs. The keys are verbs. `update` is among them because tdnf installs a package that it
+// is told to update and does not find.
 var Opposites = []Opposite{
 	{Section: "os.packages", First: "remove", Second: "install", Noun: "package"},
 	{Section: "os.packages", First: "remove", Second: "update", Noun: "package"},

@@ -34,6 +34,8 @@ func TestLikelyMistakes(t *testing.T) {
 		{"os: {additionalFiles: [{dest: /a}]}", "dest", "`destination`"},
 		{"storage: {disks: [{size: 4G}]}", "size", "`maxSize`"},
 		{"storage: {filesystems: [{mountPoint: {Path: /}}]}", "Path", "`path`"},
+		{"os: {name: a}", "name", "did you mean `hostname`?"},
+		{"os: {packages: {installed: []}}", "installed", "`install`"},
 		// Levels.
 		{"services: {enable: [a]}", "services", "directly below `config.os`"},
 		{"packages: [vim]", "packages", "directly below `config.os`"},
@@ -57,7 +59,10 @@ func TestLikelyMistakes(t *testing.T) {
 		{"storage: {disks: [{maxSize: 1.5g}]}", "1.5g", "a whole number"},
 		{"storage: {disks: [{maxSize: 4096}]}", "4096", "write a size with the unit"},
 		{"storage: {disks: [{partitions: [{size: Grow}]}]}", "Grow", "`grow`"},
+		{"os: {selinux: {mode: enforced}}", "enforced", "did you mean `enforcing`?"},
+		{"storage: {bootType: uefi}", "uefi", "`efi`"},
 		// Shapes.
+		{"os: {packages: {update: true}}", "true", "each item on its own line"},
 		{"os: {packages: {install: vim}}", "vim", "write `install: [vim]`"},
 		{"os:\n  packages:\n    install: a-${b}", "a-${b}", "write `install: [\"a-${b}\"]`"},
 		{"os: {packages: {install: vim gdb}}", "vim gdb", "each item on its own line"},
@@ -95,7 +100,7 @@ func TestUnknown(t *testing.T) {
 		"os: {additionalFiles: [{name: a}]}", "os: {kernel: lts}", "name: a",
 		"storage: {filesystems: [{type: zfs}]}", "storage: {filesystems: [{type: ext3}]}",
 		"output: {image: {format: vhdx-dynamic}}", "previewFeatures: [uki-addons]",
-		"storage: {disks: [{partitions: [{size: 50%}]}]}",
+		"storage: {disks: [{partitions: [{size: 50%}]}]}", "storage: {disks: [{partitions: [{name: root}]}]}",
 	} {
 		root := parse(t, config)
 		if found := new(keycheck.Checker).Check(root); found != nil {

@@ -18,7 +18,7 @@ type unknownKey struct {
 // guess has the known keys that an unknown one may stand for, judged by the name alone.
 type guess struct {
 	typo   []string // keys of the same map with nearly that name
-	longer []string // keys of the same map with a name that it is the start or the end of
+	longer []string // keys of the same map that it abbreviates, see [extensions]
 	homes  []home   // other maps that have it, the nearest first
 }
 
@@ -115,9 +115,9 @@ func (c *Checker) mapPath() []string {
 //
 // A name such as `services` or `deviceId` has one meaning in a config, wherever it stands. One such as `name`, `type`
 // or `size` could be a new key of any map. It counts as misplaced only if its home is around here or directly inside,
-// or if the section has only one home for it.
+// or if its only home is in the same section.
 func homesOf(key string, here []string) []home {
-	var homes, commonHomes []home
+	var homes, farHomes []home
 	ic.Config.Walk(func(path []string, m *ic.Type) {
 		t, shared := m.Get(key), 0
 		if t == nil {
@@ -131,12 +131,12 @@ func homesOf(key string, here []string) []home {
 		switch {
 		case !isCommonWord, h.distance == 1, shared == len(path):
 			homes = append(homes, h)
-		case shared > 0:
-			commonHomes = append(commonHomes, h)
+		default:
+			farHomes = append(farHomes, h)
 		}
 	})
-	if len(commonHomes) == 1 {
-		homes = append(homes, commonHomes...)
+	if homes == nil && len(farHomes) == 1 && len(here) > 0 && farHomes[0].path[0] == here[0] {
+		return farHomes
 	}
 	slices.SortStableFunc(homes, func(a, b home) int { return a.distance - b.distance })
 	return homes

@@ -71,7 +71,7 @@ func shapeHelp(n *yamltree.Node, key *yamltree.Key, t *ic.Type) string {
 	case t.Values != nil || t.Syntax != nil:
 		return "write " + allowedValues(t)
 	case n.Kind == yamltree.Map && key == nil:
-		return "put quotes around a text that has `: ` in it"
+		return "write the item as one text, without a key; put quotes around a text that has `: ` in it"
 	}
 	return "write one text"
 }
@@ -82,10 +82,10 @@ func listHelp(n *yamltree.Node, key *yamltree.Key, t *ic.Type) string {
 		return "put `- ` before `" + n.Entries[0].Key.Name + "`, and indent the other keys of the item to match"
 	case t.Item.Shape == ic.Map:
 		return "write a list of maps; their keys are " + diag.List(t.Item.KeyNames())
-	case canQuote(n) && !strings.ContainsAny(n.Value, " ,"):
+	case canQuote(n) && n.Type != yamltree.Bool && !strings.ContainsAny(n.Value, " ,"):
 		return "write `" + key.Name + ": [" + asWritten(n) + "]`"
 	}
-	return "write each item on its own line, with `- ` before it"
+	return "write a list: each item on its own line, with `- ` before it"
 }
 
 func mapHelp(n *yamltree.Node, key *yamltree.Key, t *ic.Type) string {

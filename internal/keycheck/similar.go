@@ -13,7 +13,11 @@ func typos(word string, names []string) (nearest []string) {
 	least := 0
 	for _, name := range names {
 		folded := diag.Fold(name)
-		switch edits := diag.Distance(word, folded); {
+		edits := diag.Distance(word, folded)
+		if edits > 1 && stem(word) == stem(folded) {
+			edits = 1
+		}
+		switch {
 		case edits > allowedEdits(word, folded):
 		case nearest == nil || edits < least:
 			nearest, least = append(nearest[:0], name), edits
@@ -24,13 +28,23 @@ func typos(word string, names []string) (nearest []string) {
 	return nearest
 }
 
+// stem returns a word without the ending of a verb, so that `enforce`, `enforced` and `enforcing` are equal.
+func stem(word string) string {
+	for _, ending := range []string{"ing", "ed", "e"} {
+		if rest, ok := strings.CutSuffix(word, ending); ok {
+			return rest
+		}
+	}
+	return word
+}
+
 // allowedEdits returns how many wrong letters still make a word a misspelling of a name.
 func allowedEdits(word, name string) int {
 	const short, long = 4, 8
 	switch {
 	case len(word) < 2 || strings.TrimRight(word, digits) == strings.TrimRight(name, digits): // `ext3` and `ext4`
 		return 0
-	case word[0] != name[0] && len(name) <= short:
+	case word[0] != name[0] && len(name) <= short && word[1:] != name: // `zfs` and `xfs`, but not `uefi` and `efi`
 		return 0
 	case word[0] == name[0] && len(name) >= long:
 		return 2
@@ -40,17 +54,15 @@ func allowedEdits(word, name string) int {
 
 const digits = "0123456789"
 
-// extensions returns the names that a word is a short form of. The word is their start, but for its last letter
-// (`enforce` and `enforcing`, `qcow` and `qcow2`), or it is their last words (`groups` and `secondaryGroups`).
+// extensions returns the names that a word abbreviates. The word is their start, as `dest` is of `destination`, or
+// their end, as `groups` is of `secondaryGroups`.
 func extensions(word string, names []string) (longer []string) {
 	const shortest = 4
-	if len(word) < shortest {
-		return nil
-	}
-	stem := strings.ToLower(word[:len(word)-1])
+	word = strings.ToLower(word)
 	for _, name := range names {
-		isStart := len(name) > len(word) && strings.HasPrefix(strings.ToLower(name), stem)
-		if isStart || strings.HasSuffix(name, strings.ToUpper(word[:1])+word[1:]) || strings.HasSuffix(name, "-"+word) {
+		lower := strings.ToLower(name)
+		isStart := strings.HasPrefix(lower, strings.TrimSuffix(word, "s"))
+		if len(word) >= shortest && len(name) > len(word) && (isStart || strings.HasSuffix(lower, word)) {
 			longer = append(longer, name)
 		}
 	}

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"tailor/directives"
-	"tailor/internal/diag"
 	"tailor/internal/ic"
 	"tailor/internal/yamltree"
 	"tailor/render"
@@ -16,52 +15,70 @@ const diskPolicies = "merge:\n" +
 	`  - { at: "storage.disks[*].partitions", list: "key:id" }`
 
 // secondDisk warns of a disk that is added to that of an earlier file. Image Customizer supports only one.
-func (l *Linter) secondDisk(p directives.Place, all []*facts) {
-	disks := p.Value().List()
-	if len(disks) < 2 || p.Path() != "config."+string(ic.FieldDisks) {
+func (l *Linter) secondDisk(r render.Rendering) {
+	disks := ic.FieldDisks.In(r.Config).List()
+	if len(disks) < 2 {
 		return
 	}
-	var first *yamltree.Node
-	for _, f := range all {
-		i := slices.IndexFunc(f.items, func(it item) bool {
-			return slices.ContainsFunc(disks, func(disk *yamltree.Node) bool { return disk.Span == it.node.Span })
-		})
-		switch {
-		case i < 0:
-		case first == nil:
-			first = f.items[i].node
-		case p.Appends() || f.items[i].edit != "": // with a policy, a plain list adds a disk only if it has two
-			l.report.Add(secondDiskWarning(f.items[i], first, p.Appends()))
+	first := slices.MinFunc(disks, func(a, b *yamltree.Node) int { return compareOrder(r.Cell, a, b) })
+	for _, disk := range disks {
+		if compareOrder(r.Cell, disk, first) == 0 {
+			continue
 		}
+		inherited := in(first, first.Shown(nil))
+		inherited.Text = "the inherited disk"
+		d := warning(render.CodeSecondDisk, "this adds a second disk, and Image Customizer supports only one", "",
+			in(disk, disk.Shown(nil)), inherited)
+		d.Help, d.Notes = secondDiskHelp(r.Cell, first, disk)
+		l.warnOfConfig(d, disk)
 	}
 }
 
-// secondDiskWarning makes the warning. needsPolicy is false if the image has a policy for its disks.
-func secondDiskWarning(second item, first *yamltree.Node, needsPolicy bool) diag.Diagnostic {
-	inherited := in(first, first.Shown(nil))
-	inherited.Text = "the inherited disk"
-	d := warning(render.CodeSecondDisk, "this adds a second disk, and Image Customizer supports only one",
-		"to replace the inherited disk, write `disks: { $replace: [...] }`",
-		in(second.node, second.node.Shown(nil)), inherited)
-	old, added := partitionIDs(first), partitionIDs(second.node)
-	if second.node.Get("partitionTableType") != nil && len(old) > 0 && slices.Contains(added, old[0]) {
-		d.Notes = []string{"to change only some partitions, write `disks: { $merge: { index: 0, items: [...] } }`"}
-		return d // it is a whole layout
+// secondDiskHelp says how the second disk of a cell can change or replace the first one.
+func secondDiskHelp(cell *render.Cell, first, second *yamltree.Node) (help string, notes []string) {
+	const replace = "to replace the inherited disk, write `disks: { $replace: [...] }`"
+	old, added := partitionIDs(first), partitionIDs(second)
+	if second.Get("partitionTableType") != nil && len(old) > 0 && slices.Contains(added, old[0]) { // a whole layout
+		return replace, []string{"to change only a part of it, write `disks: { $merge: { index: 0, items: [...] } }`"}
 	}
-	d.Notes, d.Help = []string{d.Help}, "to change the inherited disk, "
-	if second.edit != "" {
-		d.Help += "write a plain list in place of `" + second.edit + "`"
+	help = "to change the inherited disk, "
+	_, edit := asWritten(cell, second)
+	switch merges := mergesDisks(cell.Image); {
+	case merges && edit == "":
+		help += "list only one disk here"
+	case merges:
+		help += "write a plain list in place of `" + edit + "`"
+	case edit == "":
+		help += "add these policies to image.yaml:\n" + diskPolicies
+	default:
+		help += "write a plain list in place of `" + edit + "`, and add these policies to image.yaml:\n" + diskPolicies
 	}
-	if needsPolicy && second.edit != "" {
-		d.Help += ", and "
+	return help + partitionsHelp(first, old, added), []string{replace}
+}
+
+// partitionsHelp returns what else is needed to merge partitions onto those of a disk. old and added are their ids.
+func partitionsHelp(disk *yamltree.Node, old, added []string) (help string) {
+	isOld := func(id string) bool { return slices.Contains(old, id) }
+	if slices.ContainsFunc(added, isOld) {
+		help += "\nChange the values of an inherited partition with `$set`, as in `size: { $set: 8G }`."
 	}
-	if needsPolicy {
-		d.Help += "add these policies to image.yaml:\n" + diskPolicies
+	partitions := disk.Get("partitions").List()
+	if len(old) == 0 || len(slices.DeleteFunc(added, isOld)) == 0 {
+		return help
 	}
-	if slices.ContainsFunc(added, func(id string) bool { return slices.Contains(old, id) }) {
-		d.Help += "\nThen change the values of an inherited partition with `$set`, as in `size: { $set: 8G }`"
+	last, id := partitions[len(partitions)-1], old[len(old)-1]
+	if size := last.Get("size"); last.Get("end").IsNull() && (size.IsNull() || size.Value == "grow") {
+		help += "\n`" + id + "` fills the disk and must stay last, so put new partitions before it:\n" +
+			"`partitions: { $insert: { before: { $match: { id: " + id + " } }, items: [...] } }`"
 	}
-	return d
+	return help
+}
+
+// mergesDisks reports whether an image has a policy that merges disks by position.
+func mergesDisks(img *render.Image) bool {
+	return slices.ContainsFunc(img.Policies(), func(p directives.Policy) bool {
+		return p.List == directives.ListIndex && p.At.Covers(yamltree.Path{}.Key(ic.LayoutKey).Key(ic.DisksKey))
+	})
 }
 
 // partitionIDs returns the ids of the partitions that a disk lists.

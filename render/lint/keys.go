@@ -1,13 +1,11 @@
 package lint
 
 import (
-	"slices"
 	"strings"
 
 	"tailor/directives"
 	"tailor/internal/diag"
 	"tailor/internal/keycheck"
-	"tailor/internal/source"
 	"tailor/internal/template"
 	"tailor/internal/yamltree"
 	"tailor/render"
@@ -21,20 +19,6 @@ type keyChecker struct {
 	image *render.Image
 }
 
-// keyMistake is a warning that waits for those of the other lints.
-type keyMistake struct {
-	diag.Diagnostic
-
-	value source.Span // of the wrong value, or of the value of the wrong key
-}
-
-// mistakeID is the same for a mistake in all cells.
-type mistakeID struct {
-	message, help string
-	places        [2]source.Span // of the first and the last label
-	includes      [2]source.Span // the innermost and the outermost one
-}
-
 // checkKeys compares a config with the keys and values of Image Customizer.
 func (l *Linter) checkKeys(r render.Rendering) {
 	img := r.Cell.Image
@@ -44,21 +28,14 @@ func (l *Linter) checkKeys(r render.Rendering) {
 	}
 	defer l.checkers.Put(c)
 	for _, m := range c.Check(r.Config) {
-		// The lints run only if the config passes its schemas, so a schema that has an opinion accepts it.
+		// Warnings are reported only if all configs pass their schemas, so a schema that knows the place accepts it.
 		if hasKey, hasValues := img.SchemaDefines(m.At); hasValues || hasKey && m.Code != keycheck.CodeValue {
 			continue
 		}
 		if m.Code != keycheck.CodeKey {
 			m.Labels = append(m.Labels, paramOf(r, m.Value)...)
 		}
-		id := mistakeID{message: m.Message, help: m.Help}
-		id.places = [2]source.Span{m.Primary().Span, m.Labels[len(m.Labels)-1].Span}
-		if via := m.Primary().Via; len(via) > 0 {
-			id.includes = [2]source.Span{via[0], via[len(via)-1]}
-		}
-		l.mu.Lock()
-		l.mistakes[id] = keyMistake{m.Diagnostic, m.Value.Span}
-		l.mu.Unlock()
+		l.warnOfConfig(m.Diagnostic, m.Value)
 	}
 }
 
@@ -72,35 +49,4 @@ func paramOf(r render.Rendering, n *yamltree.Node) []diag.Label {
 		}
 	}
 	return nil
-}
-
-// reportKeys reports the mistakes that no other lint has explained. Those know more of the cause, such as a missing
-// space in `{hostname:gizmo}`.
-func (l *Linter) reportKeys() {
-	if len(l.mistakes) == 0 {
-		return
-	}
-	explained := map[*source.File][]source.Span{}
-	for _, d := range l.report.All() {
-		if at := d.Primary().Span; slices.Contains(causesOfWrongKeys, d.Code) {
-			explained[at.File] = append(explained[at.File], at)
-		}
-	}
-	for _, m := range l.mistakes {
-		at := m.Primary().Span
-		if m.value.File == at.File {
-			at.End = max(at.End, m.value.End)
-		}
-		overlaps := func(other source.Span) bool { return other.Start <= at.End && at.Start <= other.End }
-		if !slices.ContainsFunc(explained[at.File], overlaps) {
-			l.report.Add(m.Diagnostic)
-		}
-	}
-}
-
-// causesOfWrongKeys are the warnings about slips that also give a config a wrong key or shape.
-var causesOfWrongKeys = []diag.Code{
-	render.CodeJoinedKey, render.CodeJoinedItem, render.CodeSplitValue, render.CodeEditInItem,
-	render.CodeForeignOperator, render.CodeWrongLevel, render.CodeNoTarget, render.CodeIdleUnset,
-	render.CodeRemoveUnmatched,
 }

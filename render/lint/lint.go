@@ -6,7 +6,8 @@
 //	linter.Check(report)
 //
 // Each lint is a row of the table in table.go. Lints look at all cells of the selected images, also at those that are
-// not selected: a directive may have an effect in only one of them.
+// not selected: a directive may have an effect in only one of them. Those about finished configs see only the selected
+// cells.
 package lint
 
 import (
@@ -33,17 +34,19 @@ type Linter struct {
 	hasClaims atomic.Bool
 	checkers  sync.Pool // of *keyChecker
 
-	mu        sync.Mutex // look holds it
-	effects   map[finding]*effect
-	places    map[string]*place
-	current   []*facts                       // of the merge that look is called for
-	lists     int                            // the number of the current list, see itemClass
-	pairs     map[[2]*yamltree.Node]bool     // repeated items that were reported, and their first ones
-	keyed     map[source.Span]string         // items that were merged onto a list by one key, and that key
-	erased    map[source.Span]*yamltree.Node // nulls without text, and a value that each overrides
-	claims    map[*directives.Layer][]claim
-	removals  map[*yamltree.Node]*removal // by the value of each `$remove` with an item that has not matched so far
-	mistakes  map[mistakeID]keyMistake
+	mu       sync.Mutex // look holds it
+	effects  map[finding]*effect
+	places   map[string]*place
+	current  []*facts                       // of the merge that look is called for
+	lists    int                            // the number of the current list, see itemClass
+	pairs    map[[2]*yamltree.Node]bool     // repeated items that were reported, and their first ones
+	keyed    map[source.Span]string         // items that were merged onto a list by one key, and that key
+	erased   map[source.Span]*yamltree.Node // nulls without text, and a value that each overrides
+	claims   map[*directives.Layer][]claim
+	removals map[*yamltree.Node]*removal // by the value of each `$remove` with an item that has not matched so far
+
+	ofConfigs map[configWarningID]configWarning
+	undone    map[undoneID]*undoneItem
 	listFiles map[string][]*yamltree.Node // the names in files of packages, by path
 }
 
@@ -54,20 +57,11 @@ func New(w *render.Workspace, plan *render.Plan) *Linter {
 		places: map[string]*place{}, pairs: map[[2]*yamltree.Node]bool{},
 		keyed: map[source.Span]string{}, erased: map[source.Span]*yamltree.Node{},
 		claims: map[*directives.Layer][]claim{}, outlines: map[*render.Image]*outline{},
-		removals: map[*yamltree.Node]*removal{}, mistakes: map[mistakeID]keyMistake{},
-		listFiles: map[string][]*yamltree.Node{},
+		removals: map[*yamltree.Node]*removal{}, ofConfigs: map[configWarningID]configWarning{},
+		undone: map[undoneID]*undoneItem{}, listFiles: map[string][]*yamltree.Node{},
 	}
 	plan.Observe, plan.Inspect = both(plan.Observe, l.look), both(plan.Inspect, l.inspect)
 	return l
-}
-
-// inspect calls the lints for one finished config.
-func (l *Linter) inspect(r render.Rendering) {
-	for i := range l.lints {
-		if see := l.lints[i].config; see != nil {
-			see(l, r)
-		}
-	}
 }
 
 // both returns a function that calls two others. The first may be nil.

@@ -1,7 +1,9 @@
 package lint
 
 import (
+	"cmp"
 	"io/fs"
+	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -21,7 +23,7 @@ type mention struct {
 	item *yamltree.Node
 }
 
-// opposites warns of an item of a later file that Image Customizer undoes with one of an earlier file, such as a
+// opposites finds each item of a later file that Image Customizer undoes with one of an earlier file, such as a
 // package that it removes and then installs. Anywhere else in a merge, the later file would win.
 func (l *Linter) opposites(r render.Rendering) {
 	for _, pair := range ic.Opposites {
@@ -41,7 +43,7 @@ func (l *Linter) opposites(r render.Rendering) {
 			}
 		}
 		for name := range winners {
-			l.warnIfUndone(r.Cell, pair, undone[name], winners[name])
+			l.noteIfUndone(r.Cell, pair, undone[name], winners[name])
 		}
 	}
 }
@@ -83,78 +85,89 @@ func (l *Linter) listFile(name string) []*yamltree.Node {
 	return names
 }
 
-// warnIfUndone warns if one of the mentions that lose is merged after all that win. A file that has the name in both
+// undoneID is the same for an undone item in all cells.
+type undoneID struct {
+	pair          ic.Opposite
+	name          string
+	loser, winner source.Span
+	layers        [2]*source.File // which differ if several include these items
+}
+
+// undoneItem is an item that loses against one of an earlier file.
+type undoneItem struct {
+	pair          ic.Opposite
+	loser, winner mention
+	around        *yamltree.Node // the map that has the loser's list, as it is written
+}
+
+// noteIfUndone remembers a mention that loses, if it is merged after all that win. A file that has the name in both
 // lists means both, for example to reinstall a package.
-func (l *Linter) warnIfUndone(cell *render.Cell, pair ic.Opposite, losers, winners []mention) {
+func (l *Linter) noteIfUndone(cell *render.Cell, pair ic.Opposite, losers, winners []mention) {
 	byOrder := func(a, b mention) int { return compareOrder(cell, a.item, b.item) }
 	loser, winner := slices.MaxFunc(losers, byOrder), slices.MaxFunc(winners, byOrder)
 	if byOrder(loser, winner) <= 0 {
 		return
 	}
-	first, second := pastTense(pair.First), pastTense(pair.Second)
-	d := warning(render.CodeUndone, "the "+pair.Noun+" `"+loser.name.Value+"` is "+first+", and then "+second+" again",
-		undoneHelp(pair, winner, layerOf(cell, loser.item)),
-		loser.item.Label(first+" here"), winner.name.Label(second+" by this earlier file"))
-	d.Notes = []string{"Image Customizer always applies `" + pair.First + "` before `" + pair.Second + "`"}
+	layers := [2]*source.File{loser.item.Root(), winner.item.Root()}
+	id := undoneID{pair, loser.name.Value, loser.item.Span, winner.name.Span, layers}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.report.Add(d)
+	if l.undone[id] == nil {
+		around, _ := asWritten(cell, loser.item)
+		l.undone[id] = &undoneItem{pair, loser, winner, cmp.Or(around, loser.item)}
+	}
 }
 
-// compareOrder compares two values by when they are merged. Within a layer, a part of `$use` comes before the file that
-// uses it.
-func compareOrder(cell *render.Cell, a, b *yamltree.Node) int {
-	position := func(n *yamltree.Node) int { return slices.Index(cell.Layers, layerOf(cell, n)) }
-	if order := position(a) - position(b); order != 0 {
-		return order
+// reportUndone warns of the undone items. Those of one list get the same help, which cures them all.
+func (l *Linter) reportUndone() {
+	type list struct {
+		pair   ic.Opposite
+		around source.Span
 	}
-	if layer := layerOf(cell, a); layer != nil {
-		return partDepth(layer.Includes, b) - partDepth(layer.Includes, a)
-	}
-	return 0
-}
-
-// partDepth counts the `$use` directives among the includes that brought a value.
-func partDepth(includes []directives.Include, n *yamltree.Node) (depth int) {
-	for _, in := range includes {
-		if slices.Contains(n.Via.Sites(), in.Site) {
-			if depth = partDepth(in.Includes, n); in.Directive == directives.KeyUse {
-				depth++
-			}
+	all := slices.SortedFunc(maps.Values(l.undone), func(a, b *undoneItem) int {
+		return cmp.Or(a.loser.item.Span.Compare(b.loser.item.Span), a.winner.name.Span.Compare(b.winner.name.Span))
+	})
+	removals := map[list][]string{}
+	for _, u := range all {
+		at, written := list{u.pair, u.around.Span}, u.winner.name
+		if hadNames(written) { // `$remove` compares the items before their names are filled in
+			written = yamledit.String(strings.Trim(written.Span.Text(), `"'`))
+		}
+		if text := yamledit.Flow(written); u.winner.item == u.winner.name && !slices.Contains(removals[at], text) {
+			removals[at] = append(removals[at], text)
 		}
 	}
-	return depth
-}
-
-// layerOf returns the layer that brought a value into a config, or nil.
-func layerOf(cell *render.Cell, n *yamltree.Node) *render.Layer {
-	for _, layer := range cell.Layers {
-		if layer.File() == n.Root() {
-			return layer
-		}
+	for _, u := range all {
+		first, second := pastTense(u.pair.First), pastTense(u.pair.Second)
+		d := warning(render.CodeUndone,
+			"the "+u.pair.Noun+" `"+u.loser.name.Value+"` is "+first+", and then "+second+" again",
+			u.help(removals[list{u.pair, u.around.Span}]),
+			u.loser.item.Label(first+" here"), u.winner.name.Label(second+" by this earlier file"))
+		d.Notes = []string{"Image Customizer always applies `" + u.pair.First + "` before `" + u.pair.Second + "`"}
+		l.report.Add(d)
 	}
-	return nil
 }
 
 func pastTense(verb string) string { return strings.TrimSuffix(verb, "e") + "ed" }
 
-// undoneHelp says how the later layer takes the winner out of its list.
-func undoneHelp(pair ic.Opposite, winner mention, later *render.Layer) string {
-	if winner.item != winner.name {
-		return "take `" + winner.name.Value + "` out of `" + winner.item.Value + "`, and `" + pair.Second +
+// help says how the later file takes some items out of the inherited list.
+func (u *undoneItem) help(items []string) string {
+	key := u.pair.Second
+	if u.winner.item != u.winner.name {
+		return "take `" + u.winner.name.Value + "` out of `" + u.winner.item.Value + "`, and `" + key +
 			"` it only in the cells that need it"
 	}
-	written := winner.name // `$remove` compares the items before their names are filled in
-	if hadNames(written) {
-		written = yamledit.String(strings.Trim(written.Span.Text(), `"'`))
-	}
-	removal := directives.KeyRemove + ": [" + yamledit.Flow(written) + "]"
-	own := pair.Section.In(later.Config()).Get(pair.Second)
+	const mostRepeated = 5
+	removal, own := directives.KeyRemove+": ["+strings.Join(items, ", ")+"]", u.around.Get(key)
+	isIncluded := func(n *yamltree.Node) bool { return n.Span.File != u.around.Span.File }
 	switch {
-	case len(own.List()) > 0:
-		return "in this file, write `" + pair.Second + ": { " + removal + ", $append: " + yamledit.Flow(own) + " }`"
-	case own != nil:
-		return "in this file, add `" + removal + "` to `" + pair.Second + "`"
+	case own == nil:
+		return "add `" + key + ": { " + removal + " }` beside `" + u.pair.First + "`"
+	case isEdit(own):
+		return "add `" + removal + "` to the directives of `" + key + "` in this file"
+	case len(own.Items) > mostRepeated || slices.ContainsFunc(own.Items, isIncluded):
+		return "in this file, write `" + key + ": { " + removal + ", $append: LIST }`, where LIST is what `" + key +
+			"` has now"
 	}
-	return "add `" + pair.Second + ": { " + removal + " }` beside `" + pair.First + "`"
+	return "in this file, write `" + key + ": { " + removal + ", $append: " + yamledit.Flow(own) + " }`"
 }

@@ -51,8 +51,11 @@ func ofMerges() []lint {
 		{codes: codes(render.CodeLostDefault), doc: "a default that is replaced whole", contest: (*Linter).defaultLost},
 		{codes: codes(render.CodeUnorderedSet), doc: "overrides of equal rank", contest: (*Linter).unorderedSet},
 		{codes: codes(render.CodeNamesake), doc: "two items for one thing", merge: (*Linter).namesakes},
-		{codes: codes(render.CodeSecondDisk), doc: "a disk that is appended to another", merge: (*Linter).secondDisk},
-		{codes: codes(render.CodeUndone), doc: "an item that an earlier one undoes", config: (*Linter).opposites},
+		{codes: codes(render.CodeSecondDisk), doc: "a disk that is appended to another", config: (*Linter).secondDisk},
+		{
+			codes: codes(render.CodeUndone), doc: "an item that an earlier one undoes",
+			config: (*Linter).opposites, finish: (*Linter).reportUndone,
+		},
 		{codes: codes(render.CodeIdleSet), doc: "a `$set` that changes nothing", effect: (*Linter).idleSet},
 		{codes: codes(render.CodeKeyNowhere), doc: "a `$merge` by a key that no item has", effect: (*Linter).keyNowhere},
 		{
@@ -116,7 +119,7 @@ func ofFiles() []lint {
 		{
 			codes:  codes(keycheck.CodeKey, keycheck.CodeValue, keycheck.CodeShape),
 			doc:    "what Image Customizer does not know",
-			config: (*Linter).checkKeys, finish: (*Linter).reportKeys,
+			config: (*Linter).checkKeys, finish: (*Linter).reportConfigs,
 		},
 		// Add a lint here: the next one passes over the files that have a warning by then.
 		{codes: codes(render.CodeIdleConfig), doc: "a fragment that changes nothing", finish: (*Linter).idleConfigs},

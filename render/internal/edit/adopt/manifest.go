@@ -81,7 +81,8 @@ func (im *Import) firstUnknown() string {
 		checker := keycheck.Checker{Strict: true}
 		for _, c := range img.Configs {
 			if mistakes := checker.Check(c.Root); mistakes != nil {
-				return "`" + mistakes[0].At.String() + "` in " + im.Set.Shown(path.Join(img.Dir, path.Base(c.File.Path)))
+				file := im.Set.Shown(path.Join(img.Dir, path.Base(c.File.Path)))
+				return "`" + mistakes[0].At.String() + "` in " + file
 			}
 		}
 	}

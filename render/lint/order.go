@@ -1,0 +1,66 @@
+package lint
+
+import (
+	"cmp"
+	"slices"
+
+	"tailor/directives"
+	"tailor/internal/source"
+	"tailor/internal/yamltree"
+	"tailor/render"
+)
+
+// layerOf returns the layer that brought a value into the config of a cell, or nil.
+func layerOf(cell *render.Cell, n *yamltree.Node) *render.Layer {
+	for _, layer := range cell.Layers {
+		if layer.File() == n.Root() {
+			return layer
+		}
+	}
+	return nil
+}
+
+// compareOrder compares two values of a config by when they are merged. Within a layer, the parts of a `$use` come in
+// their order, and before the file that uses them.
+func compareOrder(cell *render.Cell, a, b *yamltree.Node) int {
+	layer := layerOf(cell, a)
+	if other := layerOf(cell, b); layer != other || layer == nil {
+		return slices.Index(cell.Layers, layer) - slices.Index(cell.Layers, other)
+	}
+	x, y := usesOf(layer.Includes, a), usesOf(layer.Includes, b)
+	shared := min(len(x), len(y))
+	return cmp.Or(slices.CompareFunc(x[:shared], y[:shared], source.Span.Compare), len(y)-len(x))
+}
+
+// usesOf returns the places of the `$use` directives that brought a value, the outermost first.
+func usesOf(includes []directives.Include, n *yamltree.Node) (sites []source.Span) {
+	for _, in := range includes {
+		if !slices.Contains(n.Via.Sites(), in.Site) {
+			continue
+		}
+		if in.Directive == directives.KeyUse {
+			sites = append(sites, in.Site)
+		}
+		return append(sites, usesOf(in.Includes, n)...)
+	}
+	return nil
+}
+
+// asWritten finds an item of a config in the layer that brought it. It returns the map that has the item's list there,
+// and the directive that adds the item, or "" for a plain list. around is nil if the layer does not have the item.
+func asWritten(cell *render.Cell, item *yamltree.Node) (around *yamltree.Node, edit string) {
+	layer := layerOf(cell, item)
+	if layer == nil || layer.Config() == nil {
+		return nil, ""
+	}
+	owners := map[*yamltree.Key]*yamltree.Node{}
+	site{node: layer.Config()}.walk(func(s site) {
+		for _, e := range s.node.Entries {
+			owners[e.Key] = s.node
+		}
+		if s.node.Span == item.Span && s.item != nil && s.item.node == s.node {
+			around, edit = owners[s.key], s.edit
+		}
+	})
+	return around, edit
+}
