@@ -38,12 +38,11 @@ func refusal(program string, config bundle.Config, said, end string) []diag.Diag
 		}
 	}
 	chain := ic.ParseRefusal(said)
-	files := contributors(config, chain.Sections())
 	if len(out) == 0 {
 		d := fault(source.NewPath(config.Cell.Image.Path).Whole(), chain.Cause())
 		if values := chain.Find(config.Config); len(values) > 0 {
 			d.Labels = candidates(values)
-		} else if len(files) > 0 {
+		} else if files := contributors(config, chain.Sections()); len(files) > 0 {
 			d.Labels = files
 		}
 		out = append(out, d)
@@ -55,7 +54,7 @@ func refusal(program string, config bundle.Config, said, end string) []diag.Diag
 	slug := config.Output.Slug
 	out[0].Notes = []string{"for " + slug + " the command ended with " + end + " and printed" + prints}
 	if program == ic.Program && !strings.Contains(said, "line ") { // the place is only a guess
-		out[0].Notes = append(otherFiles(files, out[0].Labels), out[0].Notes...)
+		out[0].Notes = append(otherFiles(config, chain.Sections(), out[0].Labels), out[0].Notes...)
 	}
 	out[0].Help = "`tailor explain " + slug + " --blame` prints the config with the place of every line"
 	return out
@@ -100,10 +99,15 @@ func contributors(config bundle.Config, sections []yamltree.Path) (labels []diag
 	return labels
 }
 
-// otherFiles returns a note that names the files of some contributors, without those that an error shows already.
-func otherFiles(contributors, shown []diag.Label) []string {
+// otherFiles returns a note that names the files which contribute to some sections, without those that an error shows
+// already. A section that is one scalar, such as `os.hostname`, comes from a single file.
+func otherFiles(config bundle.Config, sections []yamltree.Path, shown []diag.Label) []string {
+	sections = slices.DeleteFunc(sections, func(at yamltree.Path) bool {
+		n := config.Config.At(at)
+		return n != nil && n.Kind == yamltree.Scalar
+	})
 	var names []string
-	for _, c := range contributors {
+	for _, c := range contributors(config, sections) {
 		if !slices.ContainsFunc(shown, func(l diag.Label) bool { return l.Span.File == c.Span.File }) {
 			names = append(names, c.Span.File.Path)
 		}
