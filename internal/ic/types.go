@@ -97,15 +97,16 @@ func (t *Type) Element() *Type {
 	return t
 }
 
-// Walk calls visit for each map with fixed keys in t, parents first. path leads from t to the map, as in `os`,
-// `users[*]`, `password`.
+// Walk calls visit for t and each map with fixed keys in it, parents first. path leads from t to the map, as in
+// `os`, `users[*]`, `password`.
 func (t *Type) Walk(visit func(path []string, m *Type)) { t.walk(nil, visit) }
 
 func (t *Type) walk(path []string, visit func([]string, *Type)) {
-	if len(t.Keys) > 0 {
-		visit(path, t)
-	}
+	visit(path, t)
 	for _, key := range t.Keys {
+		if key.Type.Element().Keys == nil {
+			continue
+		}
 		step := key.Name
 		if key.Type.Shape == List {
 			step += "[*]"

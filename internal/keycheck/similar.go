@@ -13,7 +13,7 @@ func typos(word string, names []string) (nearest []string) {
 	least := 0
 	for _, name := range names {
 		folded := diag.Fold(name)
-		edits := diag.Distance(word, folded)
+		edits := diag.Distance(word, folded, mostEdits)
 		if edits > 1 && stem(word) == stem(folded) {
 			edits = 1
 		}
@@ -47,12 +47,15 @@ func allowedEdits(word, name string) int {
 	case word[0] != name[0] && len(name) <= short && word[1:] != name: // `zfs` and `xfs`, but not `uefi` and `efi`
 		return 0
 	case word[0] == name[0] && len(name) >= long:
-		return 2
+		return mostEdits
 	}
 	return 1
 }
 
-const digits = "0123456789"
+const (
+	mostEdits = 2
+	digits    = "0123456789"
+)
 
 // extensions returns the names that a word abbreviates. The word is their start, as `dest` is of `destination`, or
 // their end, as `groups` is of `secondaryGroups`.
