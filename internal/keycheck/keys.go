@@ -114,8 +114,8 @@ func (c *Checker) mapPath() []string {
 // homesOf returns the maps that a key in the map at here may have been meant for, the nearest first.
 //
 // A name such as `services` or `deviceId` has one meaning in a config, wherever it stands. One such as `name`, `type`
-// or `size` could be a new key of any map. It counts as misplaced only if its home is around here or directly inside,
-// or if its only home is in the same section.
+// or `size` could be a new key of any map. Such a key is misplaced only if it belongs to an enclosing map, to a map one
+// level down, or to exactly one map, which is in the same section.
 func homesOf(key string, here []string) []home {
 	var homes, farHomes []home
 	ic.Config.Walk(func(path []string, m *ic.Type) {

@@ -23,8 +23,8 @@ type inclusion struct {
 	text  string      // the path as `$text` has it, or ""
 }
 
-// IgnoredIncludes warns of the files that the selected cells include and git ignores. People keep secrets in
-// such files, and output names something that they publish, such as "the report".
+// IgnoredIncludes warns of the files that the selected cells include and git ignores. People keep secrets in such
+// files. output names what the command writes, such as "the report".
 func IgnoredIncludes(ctx context.Context, plan *render.Plan, output string) (warnings []diag.Diagnostic) {
 	w, uses := plan.Workspace(), inclusions(plan)
 	root, _ := filepath.EvalSymlinks(w.Dir())
@@ -40,17 +40,23 @@ func IgnoredIncludes(ctx context.Context, plan *render.Plan, output string) (war
 		if !ignored[targets[name]] || ignored[use.image.Path] {
 			continue
 		}
-		file := yamledit.Flow(yamledit.String(cmp.Or(use.text, "FILE")))
 		d := diag.Warn(render.CodeIgnoredInclude, use.at,
-			"git ignores `"+name+"`, but its content can get into "+output,
-			"let Image Customizer read a secret itself: add `generated: ["+file+"]` to image.yaml, and write\n"+
-				"for a password: `password: { type: hashed-file, value: "+file+" }`, "+
-				"or `plain-text-file` for a plain one\n"+
-				"for a file in the image: `source: "+file+"` in place of `content`")
+			"git ignores `"+name+"`, but its content can get into "+output, secretHelp(cmp.Or(use.text, "FILE")))
 		d.Notes = []string{"if the file is not secret, commit it, or turn this warning off"}
 		warnings = append(warnings, d)
 	}
 	return warnings
+}
+
+// secretHelp says how a config can name a secret file without having its content.
+func secretHelp(name string) string {
+	file := yamledit.Flow(yamledit.String(name))
+	return "let Image Customizer read the file itself. In image.yaml, add\n" +
+		"  generated: [" + file + "]\n" +
+		"For a password, write this, with `plain-text-file` for a plain one:\n" +
+		"  password: { type: hashed-file, value: " + file + " }\n" +
+		"For a file in the image, write this in place of `content`:\n" +
+		"  source: " + file
 }
 
 // resolve follows the symbolic links in a path from root, as long as they stay below it.
