@@ -4,11 +4,8 @@ import (
 	"fmt"
 	"io"
 	"path/filepath"
-	"slices"
-	"strings"
 
 	"tailor/internal/diag"
-	"tailor/internal/shell"
 	"tailor/render/engine"
 	"tailor/render/output"
 )
@@ -29,60 +26,9 @@ func (s *run) checked(r *engine.Rendered) {
 	if sameData > 0 {
 		fmt.Fprintf(s.err, "the same data in another layout: %s\n", diag.Count(sameData, "config"))
 	}
-	if s.differs && !s.adviseAbsorb(r) {
-		also := ""
-		if foreign > 0 {
-			also = ", and overwrites " + diag.Count(foreign, "file") + " that tailor did not write"
-		}
-		fmt.Fprintf(s.err, "`%s` brings it up to date%s\n", s.fixCommand(foreign > 0), also)
+	if s.differs {
+		s.advise(r, foreign)
 	}
-}
-
-// adviseAbsorb prints what to do if exported configs were edited or deleted, and reports whether some were edited.
-func (s *run) adviseAbsorb(r *engine.Rendered) bool {
-	names := map[output.State][]string{}
-	for _, d := range r.Drifts {
-		names[d.State] = append(names[d.State], diag.Clean(filepath.Join(r.Dir, d.Path)))
-	}
-	absorb := []string{"tailor", "absorb"}
-	for _, flag := range []string{"manifest", "output-dir"} {
-		if value := s.text(flag); value != "" {
-			absorb = append(absorb, "--"+flag, value)
-		}
-	}
-	say := func(what, advice string, names ...[]string) {
-		if all := slices.Concat(names...); len(all) > 0 {
-			fmt.Fprintf(s.err, "%s: %s\n  %s\n", what, diag.First(3, all), advice)
-		}
-	}
-	say("deleted", "to remove the variant too, run `"+shell.Join(absorb)+" FILE`", names[output.FileDeleted])
-	if len(names[output.FileEdited])+len(names[output.BothChanged])+len(names[output.Unrecorded]) == 0 {
-		return false
-	}
-	say("not known who changed what",
-		"if a config is right, run `"+shell.Join(absorb)+" --force FILE`; if the sources are, `"+
-			s.fixCommand(true)+"`", names[output.Unrecorded])
-	export := "`" + s.fixCommand(false) + "`"
-	say("edited", "`"+shell.Join(absorb)+"` carries the edits into the sources", names[output.FileEdited])
-	say("edited and out of date", "`"+shell.Join(absorb)+"` joins both changes, or shows a conflict",
-		names[output.BothChanged])
-	say("out of date", "after that, run "+export,
-		names[output.SourcesChanged], names[output.FileDeleted], names[output.NeverExported])
-	return true
-}
-
-// fixCommand returns the current command without `--check`, with `--force` if necessary.
-func (s *run) fixCommand(force bool) string {
-	words := []string{"tailor"}
-	for _, word := range s.line.words {
-		switch {
-		case !strings.HasPrefix(word, "--check"):
-			words = append(words, word)
-		case force && !s.is("force"):
-			words = append(words, "--force")
-		}
-	}
-	return shell.Join(words)
 }
 
 // wrote prints what was done. Unless all is true, it prints no summary and no unchanged files.

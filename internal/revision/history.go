@@ -36,6 +36,30 @@ func (r *Repository) Changes(ctx context.Context, commit string, globs []string,
 	return changes
 }
 
+// Summary says what a commit is.
+type Summary struct {
+	// Short is its abbreviated name, and Subject the first line of its message.
+	Short, Subject string
+	// Files are the files that it changed, by their paths from the top. A merge has none.
+	Files []string
+}
+
+// Summarize describes a commit, which must be given by its full name.
+func (r *Repository) Summarize(ctx context.Context, commit string) (Summary, error) {
+	out, err := r.git.run(ctx, "diff-tree", "-r", "-z", "--root", "--always", "--no-renames", "--name-only",
+		"--abbrev", "--format=%h %s", commit, "--")
+	title, files, _ := strings.Cut(out, "\x00")
+	s := Summary{Files: strings.FieldsFunc(strings.TrimPrefix(files, "\n"), func(r rune) bool { return r == 0 })}
+	s.Short, s.Subject, _ = strings.Cut(title, " ")
+	return s, err
+}
+
+// IsShallow reports whether the repository has only the newest part of its history.
+func (r *Repository) IsShallow(ctx context.Context) bool {
+	answer, _ := r.git.run(ctx, "rev-parse", "--is-shallow-repository")
+	return strings.TrimSpace(answer) == "true"
+}
+
 // known returns the commits in an answer of git, and spares [Repository.Commit] from asking for them.
 func (r *Repository) known(answer string) []string {
 	commits := strings.Fields(answer)
@@ -58,6 +82,25 @@ func gitDirOf(dir string) (string, bool) {
 			return gitDir, err == nil
 		}
 	}
+}
+
+// Operation returns what git is in the middle of: `rebase`, `merge`, `revert` or `cherry-pick`, else "". It does not
+// run git. dir is absolute, without links.
+func Operation(dir string) string {
+	gitDir, ok := gitDirOf(dir)
+	if !ok {
+		return ""
+	}
+	// REBASE_HEAD is no sign, because git can leave it behind.
+	for _, sign := range []struct{ file, operation string }{
+		{"rebase-merge", "rebase"}, {"rebase-apply", "rebase"}, {"MERGE_HEAD", "merge"}, {"SQUASH_MSG", "merge"},
+		{"REVERT_HEAD", "revert"}, {"CHERRY_PICK_HEAD", "cherry-pick"},
+	} {
+		if _, err := os.Lstat(filepath.Join(gitDir, sign.file)); err == nil {
+			return sign.operation
+		}
+	}
+	return ""
 }
 
 // Stamp returns a text that changes whenever HEAD moves, also away and back, and when a merge begins. It returns

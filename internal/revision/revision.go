@@ -121,11 +121,8 @@ func (r *Repository) verify(ctx context.Context, name string) (string, error) {
 // unknown says what git knows instead of a revision.
 func (r *Repository) unknown(ctx context.Context, revision string) error {
 	names, _ := r.Names(ctx) // without them there is less help
-	shallow, _ := r.git.run(ctx, "rev-parse", "--is-shallow-repository")
 	_, err := r.verify(ctx, "HEAD")
-	return &UnknownError{
-		Revision: revision, Names: names, Shallow: strings.TrimSpace(shallow) == "true", Empty: err != nil && len(names) == 0,
-	}
+	return &UnknownError{Revision: revision, Names: names, Shallow: r.IsShallow(ctx), Empty: err != nil && len(names) == 0}
 }
 
 // Names returns the branches, tags and remote branches, sorted by kind and name.

@@ -118,6 +118,14 @@ func (t *WorkTree) Ignores(name string) bool {
 	return false
 }
 
+// Tracks reports whether the index has a file. name is absolute, without links.
+func (t *WorkTree) Tracks(name string) (is bool) {
+	if t.top() != nil && t.workingOf(filepath.Dir(name)) != nil {
+		_, is = t.workingOf(filepath.Dir(name)).index()[name]
+	}
+	return is
+}
+
 // ignoresIn reports whether git ignores a file below a directory.
 func (t *WorkTree) ignoresIn(dir string) (is bool) {
 	if t.top() != nil && t.workingOf(dir) != nil {

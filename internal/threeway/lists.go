@@ -64,8 +64,8 @@ func (m *merger) list(name string, part Part, config, sources *yamltree.Node) *y
 		}
 	}
 	if !slices.IsSorted(slices.DeleteFunc(slices.Clone(c.partner), func(j int) bool { return j < 0 })) {
-		author := m.reorderer(c)
-		m.found = append(m.found, Difference{name, config, sources, author, true})
+		author, doubt := m.reorderer(c)
+		m.found = append(m.found, Difference{name, config, sources, author, true, doubt})
 		if author == Sources {
 			c, s = s, c
 		}
@@ -98,7 +98,7 @@ func (m *merger) ancestors(s *side) iter.Seq2[int, string] {
 			if partner >= 0 {
 				continue
 			}
-			if old, _ := m.past(s.item(i)); old != nil && !yield(i, items.Data(old)) {
+			if old := m.past(s.item(i)).Value; old != nil && !yield(i, items.Data(old)) {
 				return
 			}
 		}
@@ -106,9 +106,9 @@ func (m *merger) ancestors(s *side) iter.Seq2[int, string] {
 }
 
 // reorderer returns who has changed the order of the items that both sides have.
-func (m *merger) reorderer(c *side) Author {
+func (m *merger) reorderer(c *side) (_ Author, doubt string) {
 	// An order is a list of positions in the config.
-	old, known := m.past(func(root *yamltree.Node) *yamltree.Node {
+	old := m.past(func(root *yamltree.Node) *yamltree.Node {
 		list := c.part(root).List()
 		order := make([]*yamltree.Node, len(list))
 		for _, p := range items.PairInPlace(list, c.items) {
@@ -118,12 +118,12 @@ func (m *merger) reorderer(c *side) Author {
 		}
 		return yamltree.NewList(slices.DeleteFunc(order, isNil), source.Span{})
 	})
-	inConfig, inSources := make([]int, len(old.List())), make([]int, len(old.List()))
-	for k, n := range old.List() {
+	inConfig, inSources := make([]int, len(old.Value.List())), make([]int, len(old.Value.List()))
+	for k, n := range old.Value.List() {
 		inConfig[k], _ = strconv.Atoi(n.Value)
 		inSources[k] = c.partner[inConfig[k]]
 	}
-	return authorOf(known, !slices.IsSorted(inConfig), !slices.IsSorted(inSources))
+	return old.author(!slices.IsSorted(inConfig), !slices.IsSorted(inSources))
 }
 
 // interleave returns the items of the first list in its order. Each item that only the second has follows the one that

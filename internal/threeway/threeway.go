@@ -1,7 +1,8 @@
 // Package threeway joins two versions of a tree: a config as people have edited it, and as its sources give it now.
 //
 // There is no single common ancestor. For each value in which the two differ, [Merge] asks a [Past] what the value was
-// when they last agreed about it. The side that has changed since then wins.
+// when they last agreed about it. The side that has changed since then wins, unless the sources may have changed by
+// accident.
 //
 // A value is a scalar, a key or an item that only one side has, or the order of a list.
 package threeway
@@ -18,12 +19,23 @@ import (
 // Part finds one value in any version of the tree. It returns nil if that version lacks it.
 type Part func(root *yamltree.Node) *yamltree.Node
 
-// Past returns what a part was when both sides last agreed about it, or false if that is not known.
-type Past func(Part) (*yamltree.Node, bool)
+// Past returns the last agreement of both sides about a part.
+type Past func(Part) Agreement
+
+// Agreement is what a value was when both sides last had it in common.
+type Agreement struct {
+	// Value is nil if both sides lacked it, or if it is not Known.
+	Value *yamltree.Node
+	Known bool
+	// Doubt says why a later change of the sources may be an accident, or is "". Such a change counts as one of [Both].
+	Doubt string
+	// IsMutual extends the doubt to a change of the config.
+	IsMutual bool
+}
 
 // Since is the past of two sides that both had one tree.
 func Since(root *yamltree.Node) Past {
-	return func(part Part) (*yamltree.Node, bool) { return part(root), true }
+	return func(part Part) Agreement { return Agreement{Value: part(root), Known: true} }
 }
 
 // Author says who has changed a value.
@@ -46,6 +58,8 @@ type Difference struct {
 	Author          Author
 	// IsOrder says that both values are lists whose items have another order.
 	IsOrder bool
+	// Doubt is that of the [Agreement], if nothing else keeps one side from winning.
+	Doubt string
 }
 
 // Merge returns the config with the changes that only the sources have made, and all differences.
@@ -71,10 +85,9 @@ func (m *merger) value(name string, part Part, config, sources *yamltree.Node) *
 	case yamltree.Equal(config, sources):
 		return config
 	case config == nil || sources == nil || config.Kind != sources.Kind || config.Kind == yamltree.Scalar:
-		old, known := m.past(part)
-		author := authorOf(known, !yamltree.Equal(old, config), !yamltree.Equal(old, sources))
-		m.found = append(m.found, Difference{Name: name, Config: config, Sources: sources, Author: author})
-		if author == Sources {
+		old, d := m.past(part), Difference{Name: name, Config: config, Sources: sources}
+		d.Author, d.Doubt = old.author(!yamltree.Equal(old.Value, config), !yamltree.Equal(old.Value, sources))
+		if m.found = append(m.found, d); d.Author == Sources {
 			return sources
 		}
 		return config
@@ -95,16 +108,19 @@ func (m *merger) value(name string, part Part, config, sources *yamltree.Node) *
 	return yamltree.NewMap(entries, sources.Span)
 }
 
-func authorOf(known, configChanged, sourcesChanged bool) Author {
+// author returns who has changed a value since the agreement, and the doubt if that is the reason for [Both].
+func (a Agreement) author(configChanged, sourcesChanged bool) (_ Author, doubt string) {
 	switch {
-	case !known:
-		return Unknown
+	case !a.Known:
+		return Unknown, ""
 	case configChanged == sourcesChanged:
-		return Both
+		return Both, ""
+	case a.Doubt != "" && (sourcesChanged || a.IsMutual):
+		return Both, a.Doubt
 	case configChanged:
-		return Config
+		return Config, ""
 	}
-	return Sources
+	return Sources, ""
 }
 
 // String says on one line what the config loses and gets if the sources win.

@@ -49,7 +49,9 @@ func TestMerge(t *testing.T) {
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			past := func(part threeway.Part) (*yamltree.Node, bool) { return part(tree(c.old)), c.old != "" }
+			past := func(part threeway.Part) threeway.Agreement {
+				return threeway.Agreement{Value: part(tree(c.old)), Known: c.old != ""}
+			}
 			merged, all := threeway.Merge(tree(c.config), tree(c.sources), past)
 			var found []string
 			for _, d := range all {
@@ -107,4 +109,19 @@ func TestBothSidesCount(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestDoubtOnlyKeepsTheSourcesFromWinning(t *testing.T) {
+	old, config := tree("a: 1, b: 1, c: 1, l: [x, y]"), tree("a: 2, b: 1, c: 2, l: [x, y]")
+	merged, all := threeway.Merge(config, tree("a: 1, b: 3, c: 3, l: [y, x]"), func(part threeway.Part) threeway.Agreement {
+		return threeway.Agreement{Value: part(old), Known: true, Doubt: "?"}
+	})
+	both := threeway.By(all, threeway.Both)
+	found := make([]string, len(both))
+	for i, d := range both {
+		found[i] = d.Name + d.Doubt
+	}
+	if got := strings.Join(found, " "); got != "b? c l?" || len(all) != 4 || !yamltree.Equal(merged, config) {
+		t.Errorf("got %s with %q of %d differences", items.Flow(merged), got, len(all))
+	}
 }

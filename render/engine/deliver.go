@@ -13,7 +13,6 @@ import (
 	"tailor/internal/work"
 	"tailor/render"
 	"tailor/render/bundle"
-	"tailor/render/internal/exported"
 	"tailor/render/internal/task"
 	"tailor/render/lint"
 	"tailor/render/output"
@@ -84,7 +83,7 @@ func (s delivery) deliverBundle(
 	}
 	work.Begin(ctx, "comparing")
 	if s.command == "export" {
-		err = s.export(ctx, exported.New(ctx, w, o), want, r)
+		err = s.export(ctx, s.newReview(ctx, w, o), want, r)
 	} else if err = s.bring(ctx, want, r); err == nil {
 		s.noteEdits(ctx, w, len(b.Configs), func(i int) *bundle.Config { return &b.Configs[i] })
 	}

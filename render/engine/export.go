@@ -3,14 +3,14 @@ package engine
 import (
 	"cmp"
 	"context"
+	"fmt"
+	"io"
 	"path/filepath"
 	"slices"
 	"sync"
 
 	"tailor/internal/diag"
 	"tailor/internal/revision"
-	"tailor/internal/shell"
-	"tailor/internal/source"
 	"tailor/render"
 	"tailor/render/bundle"
 	"tailor/render/internal/exported"
@@ -22,13 +22,13 @@ import (
 func (s delivery) export(ctx context.Context, review *exported.Review, want output.Want, r *Rendered) error {
 	defer review.Close()
 	if want.Review = review.Export(s.Force); s.Mode == Check {
-		want.Review = review.Check
+		want.Review = review.Check(want.Configs)
 	}
 	if err := s.bring(ctx, want, r); err != nil || r.Changes == nil {
 		return err
 	}
 	if s.Mode == Check {
-		s.findDrifts(ctx, r)
+		s.findDrifts(ctx, review, r)
 		for _, file := range review.Broken() {
 			s.Notify("note: " + file + " has a merge conflict that is not resolved")
 		}
@@ -56,8 +56,18 @@ func (s *run) noteEdits(ctx context.Context, w *render.Workspace, n int, config 
 	}
 }
 
-// findDrifts finds out why exported configs differ, and warns of configs beside them that no cell makes.
-func (s delivery) findDrifts(ctx context.Context, r *Rendered) {
+// newReview returns the review of an export whose messages suggest commands for this workspace.
+func (s *run) newReview(ctx context.Context, w *render.Workspace, o bundle.Options) *exported.Review {
+	review := exported.New(ctx, w, o)
+	if s.Workspace.Value != "" {
+		review.Flags = []string{"--manifest", s.Workspace.Value}
+	}
+	return review
+}
+
+// findDrifts finds out why exported configs differ. A config beside them that no cell makes is a difference if it was
+// left over from an export, and a warning otherwise.
+func (s delivery) findDrifts(ctx context.Context, review *exported.Review, r *Rendered) {
 	ignored := sync.OnceValue(func() map[string]bool {
 		all, _ := revision.IgnoredBelow(ctx, r.Dir) // at worst there is a warning too many
 		return all
@@ -65,18 +75,19 @@ func (s delivery) findDrifts(ctx context.Context, r *Rendered) {
 	r.Drifts = slices.DeleteFunc(r.Changes.Drifts(), func(d output.Drift) bool {
 		return d.State == output.InSync || d.State == output.NoCell && ignored()[d.Path]
 	})
-	for _, d := range r.Drifts {
-		if d.State != output.NoCell {
+	for _, left := range review.Leftovers() {
+		i := slices.IndexFunc(r.Drifts, func(d output.Drift) bool { return d.Path == left.Path })
+		if i < 0 { // the manifest or the history knows it, so it is printed already
+			r.Drifts = append(r.Drifts, left)
 			continue
 		}
-		name := filepath.Join(r.Dir, d.Path)
-		absorb := []string{"tailor", "absorb", name}
-		if s.OutputDir != "" {
-			absorb = append(absorb, "-o", s.OutputDir)
+		r.Drifts[i], r.Differs = left, true
+		fmt.Fprintf(cmp.Or(s.Diffs, io.Discard), "%-9s  %s\n", output.Stale, diag.Clean(filepath.Join(r.Dir, left.Path)))
+	}
+	for _, d := range r.Drifts {
+		if d.State == output.NoCell && d.Question == "" {
+			s.Report.Add(review.NoCell(d.Path))
 		}
-		s.Report.Add(diag.Warn(render.CodeNoCell, source.NewOutputPath(name).Whole(),
-			"no cell makes the config `"+name+"`",
-			"make it a variant with `"+shell.Join(absorb)+"`, or remove it"))
 	}
 }
 

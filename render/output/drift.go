@@ -43,6 +43,9 @@ type Drift struct {
 	Config *bundle.Config
 	// Text is the content of the file, nil if it is missing.
 	Text []byte
+	// Question says in one or more lines why a person must choose between the file and its sources, or is "". Only a
+	// check of an export sets it.
+	Question string
 }
 
 // Drifts returns the states of the wanted configs in their order. In a full run, configs that no cell makes follow.

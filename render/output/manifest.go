@@ -16,7 +16,9 @@ import (
 	"runtime"
 	"slices"
 
+	"tailor/internal/diag"
 	"tailor/internal/packed"
+	"tailor/internal/shell"
 	"tailor/internal/source"
 	"tailor/internal/work"
 	"tailor/render/bundle"
@@ -111,16 +113,8 @@ func (c *comparison) checkPast(err error) {
 			fmt.Sprintf("%s has version %d, and this tailor reads up to version %d",
 				name, later.Version, bundle.ManifestVersion),
 			"a later release wrote it: upgrade tailor, or choose another directory with `--output-dir`"))
-	case errors.Is(err, bundle.ErrDamaged) && !source.New("", c.pastText()).Conflict().IsZero():
-		c.faults = append(c.faults, fault(CodeDamaged, dir, bundle.ManifestName, name+" has a merge conflict",
-			"run `tailor "+c.want.Command+" --force`, which writes it anew and overwrites files that differ"))
-		if c.want.Command == "export" {
-			c.faults[0].Help = "it need not be committed: remove it with `git rm` and put it into `.gitignore`; or " +
-				c.faults[0].Help
-		}
 	case errors.Is(err, bundle.ErrDamaged):
-		c.faults = append(c.faults, fault(CodeDamaged, dir, bundle.ManifestName, name+" is not a valid manifest",
-			"restore it, or run `tailor "+c.want.Command+" --force`, which writes it anew and overwrites files that differ"))
+		c.faults = append(c.faults, c.damagedManifest(name))
 	case err != nil:
 		c.faults = append(c.faults, obstacle(dir, bundle.ManifestName, err))
 	case owner != "" && owner != c.want.Command:
@@ -129,6 +123,20 @@ func (c *comparison) checkPast(err error) {
 			"set `"+c.want.Command+".outputDir` in tailor.yaml, or `--output-dir`, to another directory than `"+
 				owner+".outputDir`"))
 	}
+}
+
+// damagedManifest returns the error about a manifest that cannot be read. For an export it does not suggest `--force`,
+// which would also discard the edits of all configs.
+func (c *comparison) damagedManifest(name string) diag.Diagnostic {
+	what, help := " has a merge conflict", "run `tailor render --force`, which writes it anew and overwrites files that differ"
+	if source.New("", c.pastText()).Conflict().IsZero() {
+		what, help = " is not a valid manifest", "restore it, or "+help
+	}
+	if c.want.Command == "export" {
+		help = "delete it with `" + shell.Join([]string{"rm", filepath.Join(c.want.Dir, bundle.ManifestName)}) +
+			"`, and export again; it need not be committed, so add it to `.gitignore`"
+	}
+	return fault(CodeDamaged, c.want.Dir, bundle.ManifestName, name+what, help)
 }
 
 // isPast reports whether some sorted files make the very text of the old manifest. See BenchmarkAgain.

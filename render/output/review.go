@@ -53,7 +53,8 @@ func (c *comparison) review(files []*Change, there []*found) {
 		}
 	}
 	orphans := c.orphans()
-	c.want.Review(append(cases, orphans...))
+	cases = append(cases, orphans...)
+	c.want.Review(cases)
 	c.correctPast(orphans)
 	for _, k := range cases {
 		if k.Objection != nil {

@@ -33,7 +33,7 @@ func (h *history) rendered(commit, name string) *yamltree.Node { return h.at(com
 func (h *history) read(commit string) {
 	versions, images := map[string]*version{}, map[string]bool{}
 	for _, f := range h.followed {
-		v := &version{text: h.file(commit, filepath.Join(h.dir, f.Path))}
+		v := &version{commit: commit, text: h.file(commit, filepath.Join(h.dir, f.Path))}
 		v.config = sync.OnceValue(func() *yamltree.Node { return parse(v.text) })
 		if last := h.versions[f.Path][h.oldest[f.Path]]; last != nil && bytes.Equal(last.text, v.text) {
 			v.text, v.config = last.text, last.config
@@ -91,15 +91,20 @@ func (h *history) render(marker []byte, versions map[string]*version) bool {
 	}
 	defer w.Close()
 	plan, bySlug := w.Plan(render.Selection{Partial: true, Faults: &diag.Report{}}), map[string]*version{}
+	configs := map[*render.Image]map[string]bool{}
 	for _, c := range plan.Cells {
+		if configs[c.Image] == nil {
+			configs[c.Image] = map[string]bool{}
+		}
 		for _, out := range c.Outputs {
-			bySlug[out.Slug] = versions[pathIn(h.options, render.Rendering{Cell: c, Output: out})]
+			name := pathIn(h.options, render.Rendering{Cell: c, Output: out})
+			bySlug[out.Slug], configs[c.Image][name] = versions[name], true
 		}
 	}
 	plan.Keep(func(slug string) bool { return bySlug[slug] != nil })
 	for _, c := range plan.Render() {
 		if v := bySlug[c.Output.Slug]; v != nil {
-			v.sources, v.slug, v.image = c.Config, c.Output.Slug, c.Cell.Image.Name
+			v.sources, v.slug, v.image, v.siblings = c.Config, c.Output.Slug, c.Cell.Image.Name, configs[c.Cell.Image]
 		}
 	}
 	return !w.Report().HasErrors() && h.tree.Err() == nil

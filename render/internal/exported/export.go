@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"tailor/internal/diag"
-	"tailor/internal/source"
 	"tailor/internal/threeway"
 	"tailor/internal/yamledit"
 	"tailor/internal/yamltree"
@@ -24,43 +23,37 @@ func (r *Review) Export(force bool) func([]*output.Case) {
 		for _, k := range cases {
 			switch f := r.findings[k.Path]; {
 			case k.Config == nil:
-				r.prune(f)
+				r.prune(f, keep)
 			case k.Text == nil:
 				missing = append(missing, k.Path)
 			case k.State == output.Unrecorded && !force:
-				f.Objection = r.unrecorded(f)
+				f.Objection = r.question(f, output.CodeForeign)
 			case keep && (k.State == output.FileEdited || k.State == output.BothChanged):
 				f.Objection = r.unabsorbed(f)
 			default:
+				f.Objection = r.overruled(f)
 				r.replace(f)
 			}
 		}
 		r.followRenames(cases, missing)
 		if keep {
-			r.keepDeletions(missing)
+			for _, f := range r.deletedByCommit(missing) {
+				f.Objection = r.deletion(f)
+			}
 		}
 	}
 }
 
-// Check is the review of `tailor export --check`. Which configs are tailor's is left to the manifest, so that the
-// verdict needs no history.
-func (r *Review) Check(cases []*output.Case) {
-	r.Judge(slices.DeleteFunc(slices.Clone(cases), func(k *output.Case) bool { return k.Config == nil }))
-}
-
-// keepDeletions objects to the missing configs that a commit has deleted.
-func (r *Review) keepDeletions(missing []string) {
+// deletedByCommit returns those of some missing configs that a commit has deleted.
+func (r *Review) deletedByCommit(missing []string) (deleted []*Finding) {
 	r.JudgeMissing(missing)
 	for _, name := range missing {
-		file := filepath.Join(r.dir, name)
-		if f := r.findings[name]; f.Last != nil && r.history.committed(file) == nil &&
+		if f := r.findings[name]; f.Last != nil && r.history.committed(filepath.Join(r.dir, name)) == nil &&
 			!r.history.now.Ignores(filepath.Join(r.history.dir, name)) {
-			f.Objection = new(diag.New(CodeNotAbsorbed, source.NewOutputPath(file).Whole(),
-				"a commit has deleted `"+file+"`, and the sources still have its cell",
-				"remove the cell with `"+r.command("absorb", file)+"`, or bring the config back with `"+
-					r.command("export", "--force")+"`"))
+			deleted = append(deleted, f)
 		}
 	}
+	return deleted
 }
 
 // replace decides which text a config gets.

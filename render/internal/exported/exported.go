@@ -8,7 +8,9 @@
 //  2. The commits (history.go).
 //  3. The manifest, which has one hash for the whole config (package output).
 //
-// They can all be wrong, for no witness sees what happens between a command and a commit. So nothing rests on them
+// The sources win only after a plain change (parting.go). Otherwise the user is asked (questions.go).
+//
+// The witnesses can all be wrong, for none sees what happens between a command and a commit. So nothing rests on them
 // that cannot be undone: see [Review.Loses].
 package exported
 
@@ -34,7 +36,12 @@ type Review struct {
 	record   *record
 	history  *history
 	findings map[string]*Finding
+	groups   map[string][]*Finding              // those with the same question, once one is asked
 	comments map[*source.File]yamledit.Comments // of sources
+	isCheck  bool                               // the verdict must be that of a clone, which has no record
+
+	// Flags are added to each command that a message suggests.
+	Flags []string
 }
 
 // Finding is what a review knows about a config that is not as its sources print it.
@@ -50,7 +57,9 @@ type Finding struct {
 	faults    []diag.Diagnostic // of its YAML
 	sources   *yamltree.Node
 	merged    *yamltree.Node
-	announced bool // the changes of its values are printed
+	announced bool   // the changes of its values are printed
+	doubt     string // without a cell: when it lost that, if the change was not plain
+	isCutOff  bool   // a shallow clone ends before the history answers
 }
 
 // New returns the review of an export with some options.
@@ -69,7 +78,7 @@ func (r *Review) Of(name string) *Finding { return r.findings[name] }
 
 // Judge corrects the states of cases, for [output.Want].
 func (r *Review) Judge(cases []*output.Case) {
-	r.findings = make(map[string]*Finding, len(cases))
+	r.findings, r.groups = make(map[string]*Finding, len(cases)), nil
 	var open []*Finding
 	for _, k := range cases {
 		f := &Finding{Case: k}
@@ -84,7 +93,7 @@ func (r *Review) Judge(cases []*output.Case) {
 		if f.Config == nil {
 			r.judgeOrphan(f)
 		} else {
-			r.merge(f, r.history.past(f.Path))
+			r.merge(f, r.history.past(f))
 			f.Printed = f.Printed || r.history.hasPrinted(f.Path, f.Text)
 		}
 	}
@@ -93,14 +102,19 @@ func (r *Review) Judge(cases []*output.Case) {
 // byRecord judges a config by the record, and reports whether that knows it.
 func (r *Review) byRecord(f *Finding) bool {
 	last := r.record.current(f.Path, f.Recorded)
-	switch {
-	case last == nil:
-		return f.Config == nil && f.Recorded == "" && r.record.isCurrent() // the last export has looked at it
+	if last == nil {
+		return f.Config == nil && f.Recorded == "" && !r.isCheck && r.record.isCurrent() // the last export has seen it
+	}
+	switch doubt := r.history.unfinished(f); {
 	case f.Config == nil:
-	case bytes.Equal(last.Text, f.Text):
+		f.doubt = doubt
+	case bytes.Equal(last.Text, f.Text) && doubt == "":
 		f.State = output.SourcesChanged
 	default:
-		r.merge(f, threeway.Since(parse(last.Text)))
+		old := parse(last.Text)
+		r.merge(f, func(part threeway.Part) threeway.Agreement {
+			return threeway.Agreement{Value: part(old), Known: true, Doubt: doubt}
+		})
 	}
 	return true
 }
@@ -109,7 +123,7 @@ func (r *Review) byRecord(f *Finding) bool {
 // parsing most configs, and looking for them in earlier commits.
 func (r *Review) isAsCommitted(f *Finding) bool {
 	heads := r.history.heads()
-	if f.Config == nil || len(heads) != 1 {
+	if f.Config == nil || len(heads) != 1 || r.history.operation != "" {
 		return false
 	}
 	v := r.history.at(heads[0], f.Path)
@@ -128,15 +142,18 @@ func (r *Review) merge(f *Finding, past threeway.Past) {
 	if !r.read(f) {
 		return
 	}
-	f.merged, f.Differences = threeway.Merge(f.doc.Root, f.sources, func(part threeway.Part) (*yamltree.Node, bool) {
-		switch old, known := past(part); {
-		case known:
-			return old, true
+	f.merged, f.Differences = threeway.Merge(f.doc.Root, f.sources, func(part threeway.Part) threeway.Agreement {
+		old := past(part)
+		switch {
+		case old.Known:
 		case f.State == output.SourcesChanged: // so the manifest says
-			return part(f.doc.Root), true
+			old.Value, old.Known = part(f.doc.Root), true
+		default:
+			old.Value, old.Known = part(f.sources), f.State == output.FileEdited
 		}
-		return part(f.sources), f.State == output.FileEdited
+		return old
 	})
+	f.isCutOff = f.isCutOff && len(f.undecided()) > 0
 	switch all := len(f.Differences); {
 	case len(threeway.By(f.Differences, threeway.Unknown)) > 0: // the manifest has said all that is known
 	case len(threeway.By(f.Differences, threeway.Sources)) == all:

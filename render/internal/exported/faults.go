@@ -1,6 +1,7 @@
 package exported
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"path/filepath"
@@ -29,18 +30,30 @@ func (r *Review) command(words ...string) string {
 	if r.history.options.Flat && r.dir != task.FromRoot(r.w, r.w.Settings.ExportDir) {
 		words = append(words, "-o", r.dir)
 	}
-	return "tailor " + shell.Join(words)
+	return "tailor " + shell.Join(append(words, r.Flags...))
 }
 
-// fault makes an error that shows some differences of a config. For a file that is no YAML it is the error about that.
-func (r *Review) fault(f *Finding, d diag.Diagnostic, differences []threeway.Difference) *diag.Diagnostic {
+// Forced returns the command line that decides some configs, and no others, for one side.
+func (r *Review) Forced(command string, files ...string) string {
+	return r.command(append([]string{command, "--force"}, files...)...)
+}
+
+// removal returns the command line that deletes a config. `tailor export` cannot select a file that has no cell.
+func removal(file string) string { return shell.Join([]string{"rm", file}) }
+
+// unreadable returns the syntax error of a config, which takes the place of an error with some code, or nil.
+func (r *Review) unreadable(f *Finding, code diag.Code) *diag.Diagnostic {
 	r.read(f)
-	if f.doc.Root == nil && len(f.faults) > 0 &&
-		(d.Code != output.CodeForeign || !f.doc.File.Conflict().IsZero()) {
-		d = f.faults[0]
-		d.Notes = append(d.Notes, "`"+r.command("export", "--force")+"` writes the config anew, and keeps a copy")
-		return &d
+	if f.doc.Root != nil || len(f.faults) == 0 || code == output.CodeForeign && f.doc.File.Conflict().IsZero() {
+		return nil
 	}
+	d := f.faults[0]
+	d.Notes = append(d.Notes, "`"+r.Forced("export", r.Shown(f.Path))+"` writes the config anew, and keeps a copy")
+	return &d
+}
+
+// fault adds some differences of a config to a diagnostic.
+func (r *Review) fault(f *Finding, d diag.Diagnostic, differences []threeway.Difference) *diag.Diagnostic {
 	for _, v := range differences[:min(len(differences), mostShown)] {
 		says := func(side int) string { return strings.Replace("`"+v.Sides()[side]+"`", "``", "nothing", 1) }
 		d.Notes = append(d.Notes, "`"+v.Name+"`: the config has "+says(0)+", the sources have "+says(1))
@@ -52,48 +65,30 @@ func (r *Review) fault(f *Finding, d diag.Diagnostic, differences []threeway.Dif
 		d.Notes = append(d.Notes, fmt.Sprintf("and %d more; `%s` shows all", more, r.command("export", "--check")))
 	}
 	if d.Labels == nil {
-		d.Labels = []diag.Label{{Span: source.NewOutputPath(filepath.Join(r.dir, f.Path)).Whole()}}
+		d.Labels = []diag.Label{{Span: source.NewOutputPath(r.Shown(f.Path)).Whole()}}
 	}
 	return &d
 }
 
-// Conflict returns the error about the values of a config for which neither side wins, or nil.
-func (r *Review) Conflict(f *Finding) *diag.Diagnostic {
-	file, open := filepath.Join(r.dir, f.Path), threeway.By(f.Differences, threeway.Both, threeway.Unknown)
-	if len(open) == 0 {
-		return nil
-	}
-	d := diag.Diagnostic{Code: CodeBothChanged, Help: r.bothCommands(file)}
-	d.Message = "`" + file + "` and its sources have both changed " + diag.Count(len(open), "value")
-	if len(threeway.By(open, threeway.Unknown)) > 0 {
-		d.Message = "`" + file + "` differs from its sources, and neither a record nor the history says who changed what"
-	}
-	return r.fault(f, d, open)
-}
-
-func (r *Review) bothCommands(file string) string {
-	return "if the config is right, run `" + r.command("absorb", "--force", file) + "`; if the sources are, run `" +
-		r.command("export", "--force") + "`"
-}
-
-// unrecorded returns the error about a config of which nothing is known.
-func (r *Review) unrecorded(f *Finding) *diag.Diagnostic {
-	return r.fault(f, diag.Diagnostic{
-		Code: output.CodeForeign, Help: r.bothCommands(filepath.Join(r.dir, f.Path)),
-		Message: "the file differs from its sources, and neither a record nor the history says that tailor wrote it",
-	}, nil)
-}
-
 // unabsorbed returns the error about an edit that an export must keep.
 func (r *Review) unabsorbed(f *Finding) *diag.Diagnostic {
-	if d := r.Conflict(f); d != nil {
+	if d := cmp.Or(r.unreadable(f, CodeNotAbsorbed), r.Conflict(f)); d != nil {
 		return d
 	}
 	return r.fault(f, diag.Diagnostic{
-		Code: CodeNotAbsorbed, Message: "`" + filepath.Join(r.dir, f.Path) + "` has an edit that is not absorbed",
+		Code: CodeNotAbsorbed, Message: "`" + r.Shown(f.Path) + "` has an edit that is not absorbed",
 		Help: "carry it into the sources with `" + r.command("absorb") + "`, or drop it with `" +
-			r.command("export", "--force") + "`",
+			r.Forced("export", r.Shown(f.Path)) + "`",
 	}, threeway.By(f.Differences, threeway.Config))
+}
+
+// deletion returns the error about a deleted config that an export must not bring back unasked.
+func (r *Review) deletion(f *Finding) *diag.Diagnostic {
+	file := r.Shown(f.Path)
+	return new(diag.New(CodeNotAbsorbed, source.NewOutputPath(file).Whole(),
+		"a commit has deleted `"+file+"`, and the sources still have its cell",
+		"remove the cell with `"+r.command("absorb", file)+"`, or bring the config back with `"+
+			r.Forced("export", file)+"`"))
 }
 
 // Broken returns the configs that have a merge conflict.

@@ -12,7 +12,6 @@ import (
 
 	"tailor/internal/layout"
 	"tailor/internal/revision"
-	"tailor/internal/threeway"
 	"tailor/internal/yamltree"
 	"tailor/render"
 	"tailor/render/bundle"
@@ -35,8 +34,13 @@ type history struct {
 	tree  *revision.Tree // the one that was read last
 	of    string         // its commit
 
-	followed    []*Finding // a commit is read for all of these at once
-	parents     map[string][]string
+	operation string // that git is in the middle of, or ""
+	isShallow func() bool
+	manifest  func() map[string]bundle.Entry
+	summaries map[string]revision.Summary
+
+	followed    []*Finding                     // a commit is read for all of these at once
+	changes     map[string][]string            // for a commit, the latest one up to it that changed them, and the parents of that
 	versions    map[string]map[string]*version // by path and commit
 	oldest      map[string]string              // by path, the commit that was read last
 	lastChanges map[origin][]string            // of the sources
@@ -44,13 +48,18 @@ type history struct {
 
 // version is a config in a commit.
 type version struct {
+	commit string
 	text   []byte // nil if there is no such file
 	config func() *yamltree.Node
 	// sources is what its cell renders; nil if there is none, or if the workspace is broken.
 	sources     *yamltree.Node
 	slug, image string
+	siblings    map[string]bool // the paths of all configs of the image
 	broken      bool
 }
+
+// isReadable reports whether the config and the workspace have no errors.
+func (v *version) isReadable() bool { return !v.broken && v.config() != nil }
 
 // prints reports whether a text is the one that the sources print.
 func (v *version) prints(text []byte) bool {
@@ -61,7 +70,11 @@ func newHistory(ctx context.Context, w *render.Workspace, o bundle.Options) *his
 	h := &history{
 		ctx: ctx, w: w, options: o, root: render.WithoutLinks(w.Dir()), dir: render.WithoutLinks(o.OutputDir),
 		versions: map[string]map[string]*version{}, oldest: map[string]string{}, lastChanges: map[origin][]string{},
+		summaries: map[string]revision.Summary{},
 	}
+	h.operation = revision.Operation(h.root)
+	h.isShallow = sync.OnceValue(func() bool { return h.repo.IsShallow(ctx) })
+	h.manifest = sync.OnceValue(func() map[string]bundle.Entry { return Manifest(o.OutputDir) })
 	h.heads = sync.OnceValue(func() []string {
 		if h.repo, _ = revision.Find(ctx, h.root); h.repo == nil {
 			return nil
@@ -81,7 +94,7 @@ func (h *history) close() {
 
 // follow says which configs will be asked for.
 func (h *history) follow(all []*Finding) {
-	h.followed, h.parents = slices.Clone(all), map[string][]string{}
+	h.followed, h.changes = slices.Clone(all), map[string][]string{}
 }
 
 // fromRoot turns a path in the directory into one from the root of the workspace.
@@ -90,41 +103,9 @@ func (h *history) fromRoot(name string) string {
 	return name
 }
 
-// past returns the history of a config. At a merge it follows the parent that brought the difference, as blame does.
-func (h *history) past(name string) threeway.Past {
-	return func(part threeway.Part) (*yamltree.Node, bool) {
-		var config, sources *yamltree.Node
-		likeness := func(commit string) (n int) {
-			v := h.at(commit, name)
-			for _, ok := range []bool{true, yamltree.Equal(part(v.config()), config), yamltree.Equal(part(v.sources), sources)} {
-				if ok && v.sources != nil {
-					n++
-				}
-			}
-			return n
-		}
-		if heads := h.heads(); len(heads) > 1 {
-			f := h.followed[slices.IndexFunc(h.followed, func(f *Finding) bool { return f.Path == name })]
-			config, sources = part(f.doc.Root), part(f.sources)
-		}
-		for _, v := range h.walk(name, likeness) {
-			switch {
-			case v.text == nil || v.sources == nil && !v.broken:
-				return nil, false
-			case v.broken || v.config() == nil:
-				continue
-			}
-			if config, sources = part(v.config()), part(v.sources); yamltree.Equal(config, sources) {
-				return config, true
-			}
-		}
-		return nil, false
-	}
-}
-
-// line yields the versions of a config from HEAD back. At a merge it follows the first parent that has the file.
-func (h *history) line(name string) iter.Seq2[int, *version] {
-	return h.walk(name, func(commit string) int { return min(len(h.at(commit, name).text), 1) })
+// tracks reports whether git tracks a config.
+func (h *history) tracks(name string) bool {
+	return len(h.heads()) > 0 && h.now.Tracks(filepath.Join(h.dir, name))
 }
 
 // walk yields the versions of a config from HEAD back. At a merge it follows the first parent with the best score.
@@ -136,10 +117,11 @@ func (h *history) walk(name string, score func(commit string) int) iter.Seq2[int
 			if !yield(depth, h.at(commit, name)) {
 				return
 			}
-			if _, known := h.parents[commit]; !known {
-				h.findParents(commit, depth+1)
+			if _, known := h.changes[commit]; !known {
+				h.findChanges(commit, depth+1)
 			}
-			next = h.parents[commit]
+			change := h.changes[commit]
+			next = change[min(1, len(change)):]
 		}
 	}
 }
@@ -174,6 +156,20 @@ func (h *history) sourcesOf(img *render.Image) []string {
 	return append(globs, path.Join(render.EscapeGlob(img.Dir), layout.FragmentPrefix+"*"))
 }
 
+// origin is an image in a commit.
+type origin struct {
+	commit string
+	image  *render.Image
+}
+
+// lastChange returns the latest commit that changed the sources of an image, followed by its parents.
+func (h *history) lastChange(from origin) []string {
+	if _, known := h.lastChanges[from]; !known {
+		h.lastChanges[from] = h.repo.LastChange(h.ctx, from.commit, h.sourcesOf(from.image))
+	}
+	return h.lastChanges[from]
+}
+
 // hasPrinted reports whether the sources print a text in one of the commits that were read.
 func (h *history) hasPrinted(name string, text []byte) bool {
 	return slices.ContainsFunc(slices.Collect(maps.Values(h.versions[name])), func(v *version) bool {
@@ -197,11 +193,11 @@ func (h *history) lastText(name string) []byte {
 	return h.file(deleted[1], filepath.Join(h.dir, name))
 }
 
-// findParents finds the commits before the last changes of the followed configs.
-func (h *history) findParents(commit string, changes int) {
-	h.parents[commit] = nil
-	for _, changed := range h.repo.Changes(h.ctx, commit, h.globs(), changes) {
-		h.parents[commit] = changed[1:]
+// findChanges finds the last few commits that changed the followed configs or their sources.
+func (h *history) findChanges(commit string, most int) {
+	h.changes[commit] = nil
+	for _, changed := range h.repo.Changes(h.ctx, commit, h.globs(), most) {
+		h.changes[commit] = changed
 		commit = changed[len(changed)-1]
 	}
 }

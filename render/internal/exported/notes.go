@@ -11,7 +11,6 @@ import (
 	"tailor/internal/layout"
 	"tailor/internal/yamledit"
 	"tailor/internal/yamltree"
-	"tailor/render"
 	"tailor/render/bundle"
 	"tailor/render/output"
 )
@@ -98,22 +97,11 @@ func (h *history) notes(d output.Drift) (_ lines, isTold bool) {
 	if len(h.heads()) == 0 {
 		return nil, false
 	}
-	from := origin{cmp.Or(h.oldest[d.Path], h.heads()[0]), d.Config.Cell.Image}
-	changed, known := h.lastChanges[from]
-	if !known {
-		changed = h.repo.LastChange(h.ctx, from.commit, h.sourcesOf(from.image))
-		h.lastChanges[from] = changed
-	}
+	changed := h.lastChange(origin{cmp.Or(h.oldest[d.Path], h.heads()[0]), d.Config.Cell.Image})
 	if len(changed) == 0 {
 		return nil, false
 	}
 	return notesOf(h.file(changed[0], filepath.Join(h.dir, d.Path))), len(changed) > 1
-}
-
-// origin is an image in a commit.
-type origin struct {
-	commit string
-	image  *render.Image
 }
 
 // inSources returns the test whether a source of a config has a comment.

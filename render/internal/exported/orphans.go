@@ -3,9 +3,11 @@ package exported
 import (
 	"bytes"
 	"cmp"
+	"maps"
 	"path/filepath"
 	"slices"
 
+	"tailor/internal/diag"
 	"tailor/internal/items"
 	"tailor/internal/yamledit"
 	"tailor/internal/yamltree"
@@ -13,23 +15,40 @@ import (
 	"tailor/render/output"
 )
 
-// judgeOrphan finds out whether a committed config without a cell once had one, and its data.
+// judgeOrphan finds out whether a committed config without a cell once had one, and its data. At a merge it follows a
+// parent that has the same text, if possible one that has already lost the cell.
 func (r *Review) judgeOrphan(f *Finding) {
-	isLikely := f.Slug != "" || len(headerOf(f.Text)) > 0 || r.record.isEmpty()
-	for depth, v := range r.history.line(f.Path) {
+	isLikely := f.Slug != "" || len(headerOf(f.Text)) > 0 || r.isCheck || r.record.isEmpty()
+	p := r.history.partingOf(f)
+	likeness := func(commit string) int {
+		switch v := r.history.at(commit, f.Path); {
+		case v.text == nil:
+			return 0
+		case !bytes.Equal(v.text, f.Text):
+			return 1
+		case v.sources != nil:
+			return 2
+		}
+		return 3
+	}
+	for depth, v := range r.history.walk(f.Path, likeness) {
 		switch isSame := bytes.Equal(v.text, f.Text); {
 		case v.sources != nil && (isSame || f.Slug == ""):
 			if f.State, f.Slug, f.Image = output.BothChanged, v.slug, v.image; isSame && yamltree.Equal(v.config(), v.sources) {
 				f.State = output.SourcesChanged
 			}
-			return
 		case v.text == nil && depth > 0: // it came without a cell, whatever the manifest of another branch says
 			f.State = output.NoCell
-			return
-		case !isSame || !isLikely:
-			return
+		case isSame && isLikely:
+			p.differ(v)
+			continue
 		}
+		if f.State == output.SourcesChanged {
+			f.doubt = p.doubt(v)
+		}
+		return
 	}
+	f.isCutOff = f.State == output.NoCell && p.reachedStart() && r.history.isShallow()
 }
 
 // JudgeMissing finds out which missing configs git had, while they had their cells.
@@ -48,17 +67,19 @@ func (r *Review) JudgeMissing(names []string) {
 	}
 }
 
-// EditedOrphans returns the paths of the configs whose data was edited, and whose cells have left the sources.
-func (r *Review) EditedOrphans() (names []string) {
-	for name, f := range r.findings {
-		if f.Config == nil && f.State == output.BothChanged {
-			if root := parse(f.Text); root != nil && bundle.DataSum(root) != f.Recorded {
-				names = append(names, name)
-			}
+// OrphanConflicts returns an error for each config without a cell that was edited, or that may have lost its cell by
+// accident.
+func (r *Review) OrphanConflicts() (faults []diag.Diagnostic) {
+	isEdited := func(f *Finding) bool {
+		root := parse(f.Text)
+		return root != nil && bundle.DataSum(root) != f.Recorded
+	}
+	for _, name := range slices.Sorted(maps.Keys(r.findings)) {
+		if f := r.findings[name]; f.Config == nil && (f.doubt != "" || f.State == output.BothChanged && isEdited(f)) {
+			faults = append(faults, *r.orphanQuestion(f))
 		}
 	}
-	slices.Sort(names)
-	return names
+	return faults
 }
 
 // followRenames gives each missing config the text of a person's config that goes, if the two are alike.
@@ -88,8 +109,15 @@ func (r *Review) followRenames(cases []*output.Case, missing []string) {
 	}
 }
 
-// prune asks for a copy of a config that is removed, if it has lines of a person that no commit has.
-func (r *Review) prune(f *Finding) {
+// prune asks for a copy of a config that is removed, if it has lines of a person that no commit has. If it may have
+// lost its cell by accident, keep stops the export.
+func (r *Review) prune(f *Finding, keep bool) {
+	if f.State == output.SourcesChanged && f.doubt != "" {
+		if f.Copy, f.Objection = true, r.overruled(f); keep {
+			f.Objection = r.orphanQuestion(f)
+		}
+		return
+	}
 	last := cmp.Or(r.record.entries()[f.Path], &entry{})
 	f.Copy = f.State == output.SourcesChanged && (last.Absorbed || !f.Printed) &&
 		r.Loses(filepath.Join(r.dir, f.Path), bundle.WithoutHeader(f.Text), nil)

@@ -63,7 +63,21 @@ type team struct {
 	edits    map[string]int    // by slot
 	doubts   map[string]string // by slot, what took back or missed one side, so that `plain` is only a guess
 	written  facts             // what tailor has put into configs
+	// accidents has the disagreements that a revert or a missed fragment has left, while nobody has touched them since.
+	accidents map[disagreement]string
 }
+
+type disagreement struct {
+	place
+
+	config, source string
+}
+
+// The accidents that tailor must never get wrong.
+const (
+	fullRevert   = "a revert that changed sources and configs"
+	missedInFull = "a commit that missed a fragment and changed a config"
+)
 
 func newTeam(t *testing.T, seed int, counts map[string]int) *team {
 	t.Helper()
@@ -73,7 +87,7 @@ func newTeam(t *testing.T, seed int, counts map[string]int) *team {
 	t.Setenv("GIT_CONFIG_NOSYSTEM", "1")
 	m := &team{
 		t: t, rng: rand.New(rand.NewPCG(uint64(seed), 0)), counts: counts,
-		edits: map[string]int{}, doubts: map[string]string{}, written: facts{},
+		edits: map[string]int{}, doubts: map[string]string{}, written: facts{}, accidents: map[disagreement]string{},
 	}
 	m.ann = m.t.TempDir()
 	m.t.Chdir(m.ann)
@@ -118,7 +132,7 @@ func (m *team) step() {
 	case n == 22:
 		m.commit()
 		if last, _ := m.tryGit("rev-list", "-3", "--min-parents=1", "--no-merges", "HEAD"); last != "" {
-			m.undo("a revert", func() { m.integrate("revert", "--no-edit", pick(m, strings.Fields(last))) })
+			m.revert(pick(m, strings.Fields(last)))
 		}
 	case n == 23:
 		m.stash(other)
@@ -157,27 +171,81 @@ func (m *team) follow(file string, before, after facts) {
 		fmt.Fprintf(&m.log, "edit %s: %v %q -> %q\n", file, at, before[at], after[at])
 		plain[at] = after[at]
 		delete(m.written, at)
+		m.forget(at.slot)
 	}
 	m.setPlain(plain)
+}
+
+func (m *team) forget(slot string) {
+	maps.DeleteFunc(m.accidents, func(d disagreement, _ string) bool { return d.slot == slot })
+}
+
+func (m *team) revert(commit string) {
+	old := m.committed()
+	m.undo("any other revert", func() { m.integrate("revert", "--no-edit", commit) })
+	if config, source := m.changesOfHead(); config && source {
+		m.noteAccidents(old, fullRevert)
+	}
+}
+
+// sides are the facts of the configs and of the sources.
+type sides struct{ config, source facts }
+
+// committed returns the facts of HEAD.
+func (m *team) committed() sides {
+	here, dir := m.git("rev-parse", "--show-toplevel"), m.clone()
+	m.t.Chdir(dir)
+	defer m.t.Chdir(here)
+	return sides{configFacts(), m.sourceFacts()}
+}
+
+// changesOfHead reports whether the last commit has changed a config, and a source.
+func (m *team) changesOfHead() (config, source bool) {
+	for name := range strings.FieldsSeq(m.git("diff-tree", "-r", "--name-only", "--no-commit-id", "HEAD")) {
+		config = config || slices.Contains(configs, name)
+		source = source || name == "image.yaml" || strings.HasPrefix(name, "by-")
+	}
+	return config, source
+}
+
+// noteAccidents notes the values on which the last commit has ended an agreement.
+func (m *team) noteAccidents(old sides, kind string) {
+	now := m.committed()
+	for _, at := range differences(now.config, now.source) {
+		isMissed := kind != missedInFull || now.source[at] != m.sourceFacts()[at]
+		if old.source != nil && now.source != nil && old.config[at] == old.source[at] && isMissed {
+			m.accidents[disagreement{at, now.config[at], now.source[at]}] = kind
+		}
+	}
 }
 
 // commit sometimes misses new fragments, as `git commit -a` does.
 func (m *team) commit() {
 	if m.rng.IntN(4) > 0 {
 		m.git("add", ".")
-	} else {
-		m.missUntracked()
+	} else if missed := m.git("ls-files", "--others", "--exclude-standard"); missed != "" {
+		m.commitWithout(strings.Fields(missed))
+		return
 	}
 	m.tryGit("commit", "-qam", "work") // it fails if nothing has changed
 }
 
-func (m *team) missUntracked() {
-	for name := range strings.FieldsSeq(m.git("ls-files", "--others", "--exclude-standard")) {
+// commitWithout commits all but some new fragments.
+func (m *team) commitWithout(fragments []string) {
+	for _, name := range fragments {
 		for _, slot := range slots {
 			if strings.Contains(read(name), slot) {
-				m.doubts[slot] = cmp.Or(m.doubts[slot], "a missed fragment")
+				m.doubts[slot] = cmp.Or(m.doubts[slot], "any other missed fragment")
 			}
 		}
+	}
+	old := m.committed()
+	m.tryGit("commit", "-qam", "work")
+	if config, _ := m.changesOfHead(); config {
+		m.noteAccidents(old, missedInFull)
+	}
+	if m.rng.IntN(2) == 0 { // the work goes on in a checkout that never had them
+		m.git("clean", "-fd")
 	}
 }
 
@@ -216,6 +284,7 @@ func (m *team) integrate(args ...string) {
 		if files := m.conflicts(); files != nil && slices.Contains(args, "--no-rebase") {
 			for slot := range m.edits {
 				m.doubts[slot] = "a conflict"
+				m.forget(slot)
 			}
 			m.tryGit(append([]string{"checkout", pick(m, []string{"--ours", "--theirs"})}, files...)...)
 			_, ok = m.tryGit("commit", "-qam", "merge")
@@ -245,6 +314,7 @@ func (m *team) undo(cause string, do func()) {
 		differences(config, configFacts()), differences(source, m.sourceFacts()), differences(plain, plainFacts()),
 	) {
 		m.doubts[at.slot] = cause
+		m.forget(at.slot)
 	}
 }
 
@@ -259,21 +329,10 @@ func (m *team) sync() {
 	}
 	questions, ok := m.audit("absorb")
 	m.counts["runs of absorb"]++
-	asked, wasDropped := map[place]bool{}, false
+	asked, dropped := map[place]bool{}, map[string]bool{}
 	if !ok {
 		m.counts["runs of absorb that asked"]++
-		force := []string{"absorb", "--force"}
-		for _, q := range question.FindAllStringSubmatch(questions, -1) {
-			force = append(force, q[2])
-			for _, slot := range slots {
-				asked[place{q[2], slot}] = strings.Contains(q[1], slot)
-			}
-		}
-		m.require(len(asked) > 0, "absorb fails without a question")
-		if wasDropped = m.rng.IntN(3) == 0; wasDropped {
-			force = []string{"export", "--force"}
-		}
-		m.mustAudit(force...)
+		asked, dropped = m.answer(questions)
 		m.mustAudit("absorb")
 	}
 	m.mustAudit("export")
@@ -283,39 +342,68 @@ func (m *team) sync() {
 		m.require(now[at] == source[at], at, "has a value of neither side")
 	}
 	for _, at := range differences(config, source) {
-		switch {
+		switch d := (disagreement{at, config[at], source[at]}); {
 		case asked[at]:
-			m.count(at, "asked")
-		case wasDropped:
+			m.count(d, "asked")
+		case dropped[at.file]:
 		case now[at] == plain[at]:
-			m.count(at, "right")
+			m.count(d, "right")
 		case plain[at] == config[at] || plain[at] == source[at]:
-			m.count(at, "wrong side")
+			m.count(d, "wrong side")
 		default:
-			m.count(at, "neither side was right")
+			m.count(d, "neither side was right")
 		}
 		if now[at] != plain[at] { // as if somebody had edited it
 			m.edits[at.slot]++
 		}
 	}
+	for _, at := range differences(config, source) {
+		m.forget(at.slot)
+	}
 	m.setPlain(now)
 }
 
-func (m *team) count(at place, verdict string) {
-	fmt.Fprintln(&m.log, "#", at, verdict)
+// answer runs one of the two commands that each question suggests. It returns the values that were asked about, and the
+// configs that were decided for the sources.
+func (m *team) answer(output string) (asked map[place]bool, dropped map[string]bool) {
+	asked, dropped = map[place]bool{}, map[string]bool{}
+	all := question.FindAllStringSubmatch(output, -1)
+	m.require(len(all) > 0, "absorb fails without a question")
+	for _, q := range all {
+		notes, command := q[1], strings.Fields(q[2])
+		files := command[2:]
+		if m.rng.IntN(3) == 0 {
+			command = strings.Fields(q[3])
+		}
+		for _, file := range files {
+			dropped[file] = command[0] == "export"
+			for _, slot := range slots {
+				asked[place{file, slot}] = strings.Contains(notes, slot)
+			}
+		}
+		m.mustAudit(command...)
+	}
+	return asked, dropped
+}
+
+func (m *team) count(d disagreement, verdict string) {
+	fmt.Fprintln(&m.log, "#", d, verdict)
 	switch {
-	case m.doubts[at.slot] != "":
-		m.counts["values after "+m.doubts[at.slot]+": "+verdict]++
-	case m.edits[at.slot] > 1:
+	case m.accidents[d] != "":
+		m.counts["values after "+m.accidents[d]+": "+verdict]++
+		m.require(verdict != "wrong side", d, "got the wrong side after", m.accidents[d])
+	case m.doubts[d.slot] != "":
+		m.counts["values after "+m.doubts[d.slot]+": "+verdict]++
+	case m.edits[d.slot] > 1:
 		m.counts["values edited again: "+verdict]++
 	default:
 		m.counts["values edited once: "+verdict]++
-		m.require(verdict != "wrong side", at, "was edited once, and the edit has lost")
+		m.require(verdict != "wrong side", d, "was edited once, and the edit has lost")
 	}
 }
 
 var (
-	question = regexp.MustCompile(`((?: *= note: .*\n)+).*tailor absorb --force ([\w.-]+)`)
+	question = regexp.MustCompile("((?: *= note: .*\n)+).*`tailor (absorb --force.*?)`[^`]*`tailor (export --force.*?)`")
 	copyName = regexp.MustCompile(`\.tailor-edited/[\w.-]+`)
 	anyValue = regexp.MustCompile(`pkg\d|\d{5}`)
 )

@@ -2,14 +2,12 @@ package absorb
 
 import (
 	"bytes"
-	"cmp"
 	"errors"
 	"io/fs"
 	"os"
 	"path"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"tailor/internal/diag"
 	"tailor/internal/ic"
@@ -57,12 +55,11 @@ type chooser struct {
 	Choice
 
 	recorded map[string]bundle.Entry
-	here     string // the current directory
 }
 
 // Choose returns the named configs, or without names those that were edited. The error joins diagnostics.
 func (e Export) Choose(names []render.Arg) (Choice, error) {
-	c := chooser{Export: e, recorded: exported.Manifest(e.Dir), here: render.WithoutLinks(".")}
+	c := chooser{Export: e, recorded: exported.Manifest(e.Dir)}
 	c.Merged, c.Examined = map[string][]byte{}, map[string]bool{}
 	if len(c.recorded) == 0 && !slices.ContainsFunc(e.Drifts, exists) {
 		c.Hint = "no configs were exported to `" + diag.Clean(e.Dir) + "`: " + exportFirst
@@ -75,7 +72,7 @@ func (e Export) Choose(names []render.Arg) (Choice, error) {
 		}
 	}
 	if len(names) == 0 {
-		errs = append(errs, c.editedWithoutCell())
+		errs = append(errs, diag.Join(c.Review.OrphanConflicts()))
 	}
 	for _, arg := range names {
 		full := filepath.Join(render.WithoutLinks(filepath.Dir(arg.Value)), filepath.Base(arg.Value))
@@ -95,11 +92,7 @@ func (e Export) Choose(names []render.Arg) (Choice, error) {
 func exists(d output.Drift) bool { return d.Text != nil }
 
 func (c *chooser) file(d output.Drift) File {
-	name := filepath.Join(c.Dir, d.Path)
-	if strings.HasPrefix(name, "..") { // it may lead back to the current directory
-		name = cmp.Or(relpath.Local(c.here, filepath.Join(c.here, name)), name)
-	}
-	return File{Path: name, Text: d.Text, Slug: d.Slug}
+	return File{Path: c.Review.Shown(d.Path), Text: d.Text, Slug: d.Slug}
 }
 
 func (c *chooser) unnamed(d output.Drift) error {
@@ -170,7 +163,7 @@ func (c *chooser) unknown(arg render.Arg, name string, isConfig bool) error {
 			shell.Join([]string{"tailor", "import", f.Path})+"`, or name the directory of its export with `--output-dir`")
 	case !isConfig && !c.Force && (past.ConfigEntry != nil || c.Review.Of(name) != nil):
 		return fail("was exported for a cell that the sources no longer export",
-			"run `tailor export`, which removes it, or bring the cell back with `--force`")
+			"delete the file, or bring the cell back with `"+c.Review.Forced("absorb", f.Path)+"`")
 	}
 	c.Examined[name] = true
 	return c.newFile(f, isConfig || c.Review.Of(name) != nil)

@@ -1,10 +1,8 @@
 package absorb
 
 import (
-	"errors"
 	"slices"
 
-	"tailor/internal/shell"
 	"tailor/render/internal/exported"
 	"tailor/render/output"
 )
@@ -25,16 +23,5 @@ func (c *chooser) checkDeleted(d output.Drift) error {
 		return nil
 	}
 	return f.fault(exported.CodeBothChanged, "`"+f.Path+"` was deleted since the export, and its sources changed too",
-		"to remove the cell all the same, add `--force`")
-}
-
-// editedWithoutCell returns an error for each edited config whose cell has left the sources.
-func (c *chooser) editedWithoutCell() (err error) {
-	for _, name := range c.Review.EditedOrphans() {
-		f := c.file(output.Drift{Path: name})
-		err = errors.Join(err, f.fault(exported.CodeBothChanged,
-			"`"+f.Path+"` was edited since the export, and the sources no longer export it",
-			"bring its cell back with `"+shell.Join([]string{"tailor", "absorb", "--force", f.Path})+"`, or delete it"))
-	}
-	return err
+		"to remove the cell anyway, run `"+c.Review.Forced("absorb", f.Path)+"`")
 }

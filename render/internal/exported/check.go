@@ -1,0 +1,108 @@
+package exported
+
+import (
+	"maps"
+	"path"
+	"slices"
+	"strings"
+
+	"tailor/internal/diag"
+	"tailor/internal/layout"
+	"tailor/internal/source"
+	"tailor/internal/template"
+	"tailor/matrix"
+	"tailor/render"
+	"tailor/render/bundle"
+	"tailor/render/output"
+)
+
+// Check returns the review of `tailor export --check` for some wanted configs. It sets the Question of each case for
+// which neither a plain `absorb` nor a plain `export` would do.
+func (r *Review) Check(wanted []bundle.Config) func([]*output.Case) {
+	return func(cases []*output.Case) {
+		r.isCheck = true
+		r.Judge(cases)
+		var missing []string
+		for _, k := range cases {
+			switch f := r.findings[k.Path]; {
+			case k.Config == nil:
+				r.checkOrphan(f, wanted)
+			case k.Text == nil && r.w.Settings.KeepEdits:
+				missing = append(missing, k.Path)
+			case len(f.undecided()) > 0 || k.State == output.Unrecorded:
+				f.Question = strings.Join(append([]string{f.headline("the config")}, f.reasons()...), "\n")
+			}
+		}
+		for _, f := range r.deletedByCommit(missing) {
+			f.Question = "a commit has deleted the config, and the sources still have its cell"
+		}
+	}
+}
+
+// checkOrphan decides whether a config without a cell fails the check. A shallow clone must come to the same verdict as
+// its author, so a committed file that looks exported fails whatever the history says.
+func (r *Review) checkOrphan(f *Finding, wanted []bundle.Config) {
+	if f.State == output.BothChanged && f.Recorded == "" {
+		f.State = output.NoCell // an export leaves it to the user
+	}
+	switch {
+	case f.State == output.SourcesChanged && f.doubt == "":
+	case f.State != output.NoCell || r.looksExported(f, wanted) && r.history.tracks(f.Path):
+		f.Question = strings.Join(append([]string{"no cell makes this config"}, f.reasons()...), "\n")
+	}
+}
+
+// looksExported reports whether a file has the header of an export. In a workspace without headers, its name tells.
+func (r *Review) looksExported(f *Finding, wanted []bundle.Config) bool {
+	if hasHeader := slices.ContainsFunc(linesOf(f.Text), isHeader); hasHeader || r.w.Settings.ExportHeader {
+		return hasHeader
+	}
+	seen := map[*render.Image]bool{}
+	return slices.ContainsFunc(wanted, func(c bundle.Config) bool {
+		img := c.Cell.Image
+		isNeighbor := !seen[img] && path.Dir(c.Path) == path.Dir(f.Path)
+		seen[img] = true
+		return isNeighbor && couldName(img, path.Base(f.Path))
+	})
+}
+
+// couldName reports whether an image would give a config some name, if its axes had other values.
+func couldName(img *render.Image, file string) bool {
+	pattern := "${slug}"
+	if n := img.Node().Get("fileName"); !n.IsNull() {
+		pattern = layout.Stem(n.Value)
+	}
+	return nil != template.Match(pattern, layout.Stem(file), func(name, value string) bool {
+		switch name {
+		case "slug":
+			format := value[strings.LastIndexByte(value, '_')+1:]
+			return matrix.Image(value) == img.Name && slices.Contains(matrix.Formats, format)
+		case "name":
+			return value == img.Name
+		case "format", matrix.ArchAxis:
+			return matrix.ValidName(value)
+		}
+		return slices.Contains(img.Matrix.AxisNames(), name) && matrix.ValidName(value)
+	})
+}
+
+// Leftovers returns the configs without a cell about which a check has a question.
+func (r *Review) Leftovers() (all []output.Drift) {
+	for _, name := range slices.Sorted(maps.Keys(r.findings)) {
+		if f := r.findings[name]; f.Config == nil && f.Question != "" {
+			all = append(all, output.Drift{Path: name, State: output.NoCell, Text: f.Text, Question: f.Question})
+		}
+	}
+	return all
+}
+
+// NoCell returns the warning about a config that no cell makes, and that nothing marks as a leftover.
+func (r *Review) NoCell(name string) diag.Diagnostic {
+	file := r.Shown(name)
+	d := diag.Warn(render.CodeNoCell, source.NewOutputPath(file).Whole(), "no cell makes the config `"+file+"`",
+		"make it a variant with `"+r.command("absorb", file)+"`, or remove it")
+	if f := r.findings[name]; f != nil {
+		d.Notes = f.reasons()
+	}
+	return d
+}
