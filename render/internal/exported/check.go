@@ -72,7 +72,7 @@ func couldName(img *render.Image, file string) bool {
 	if n := img.Node().Get("fileName"); !n.IsNull() {
 		pattern = layout.Stem(n.Value)
 	}
-	return nil != template.Match(pattern, layout.Stem(file), func(name, value string) bool {
+	allows := func(name, value string) bool {
 		switch name {
 		case "slug":
 			format := value[strings.LastIndexByte(value, '_')+1:]
@@ -83,7 +83,8 @@ func couldName(img *render.Image, file string) bool {
 			return matrix.ValidName(value)
 		}
 		return slices.Contains(img.Matrix.AxisNames(), name) && matrix.ValidName(value)
-	})
+	}
+	return template.Match(pattern, layout.Stem(file), allows) != nil
 }
 
 // Leftovers returns the configs without a cell about which a check has a question.

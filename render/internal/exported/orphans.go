@@ -3,6 +3,7 @@ package exported
 import (
 	"bytes"
 	"cmp"
+	"iter"
 	"maps"
 	"path/filepath"
 	"slices"
@@ -15,23 +16,10 @@ import (
 	"tailor/render/output"
 )
 
-// judgeOrphan finds out whether a committed config without a cell once had one, and its data. At a merge it follows a
-// parent that has the same text, if possible one that has already lost the cell.
+// judgeOrphan finds out whether a committed config without a cell once had one, and its data.
 func (r *Review) judgeOrphan(f *Finding) {
-	isLikely := f.Slug != "" || len(headerOf(f.Text)) > 0 || r.isCheck || r.record.isEmpty()
-	p := r.history.partingOf(f)
-	likeness := func(commit string) int {
-		switch v := r.history.at(commit, f.Path); {
-		case v.text == nil:
-			return 0
-		case !bytes.Equal(v.text, f.Text):
-			return 1
-		case v.sources != nil:
-			return 2
-		}
-		return 3
-	}
-	for depth, v := range r.history.walk(f.Path, likeness) {
+	p, isLikely := r.history.partingOf(f), r.mayBeExported(f)
+	for depth, v := range r.history.orphanLine(f) {
 		switch isSame := bytes.Equal(v.text, f.Text); {
 		case v.sources != nil && (isSame || f.Slug == ""):
 			if f.State, f.Slug, f.Image = output.BothChanged, v.slug, v.image; isSame && yamltree.Equal(v.config(), v.sources) {
@@ -48,7 +36,29 @@ func (r *Review) judgeOrphan(f *Finding) {
 		}
 		return
 	}
-	f.isCutOff = f.State == output.NoCell && p.reachedStart() && r.history.isShallow()
+	f.isCutOff = f.State == output.NoCell && p.isCutOff()
+}
+
+// mayBeExported reports whether it is worth searching the history for the cell of a config. Where the record has seen an
+// export, a config that tailor wrote is in the manifest or has a header.
+func (r *Review) mayBeExported(f *Finding) bool {
+	return f.Slug != "" || len(headerOf(f.Text)) > 0 || r.isCheck || r.record.isEmpty()
+}
+
+// orphanLine yields the versions of a config without a cell from HEAD back. At a merge it follows a parent that has the
+// same text, if possible one that has already lost the cell.
+func (h *history) orphanLine(f *Finding) iter.Seq2[int, *version] {
+	return h.walk(f.Path, func(commit string) int {
+		switch v := h.at(commit, f.Path); {
+		case v.text == nil:
+			return 0
+		case !bytes.Equal(v.text, f.Text):
+			return 1
+		case v.sources != nil:
+			return 2
+		}
+		return 3
+	})
 }
 
 // JudgeMissing finds out which missing configs git had, while they had their cells.

@@ -76,6 +76,9 @@ func (p *parting) reachedStart() bool {
 	return len(p.suspects) > 0 && len(p.h.changes[p.suspects[len(p.suspects)-1].commit]) == 1
 }
 
+// isCutOff reports whether a shallow clone has ended the search.
+func (p *parting) isCutOff() bool { return p.reachedStart() && p.h.isShallow() }
+
 // past returns the history of a config. At a merge it follows the parent that brought the difference, as blame does.
 func (h *history) past(f *Finding) threeway.Past {
 	return func(part threeway.Part) threeway.Agreement {
@@ -110,7 +113,7 @@ func (p *parting) doubtAtEnd() string {
 	if !p.reachedStart() {
 		return ""
 	}
-	if p.f.isCutOff = p.h.isShallow(); !p.f.isCutOff {
+	if p.f.isCutOff = p.isCutOff(); !p.f.isCutOff {
 		return p.doubt(nil)
 	}
 	for _, name := range p.h.recordedSources(p.f.Path) {

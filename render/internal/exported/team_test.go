@@ -25,6 +25,9 @@ func TestTeam(t *testing.T) {
 	for seed := range *histories {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
 			m := newTeam(t, seed, counts)
+			if seed%2 == 1 {
+				m.missFirstFragment()
+			}
 			for range 40 {
 				m.step()
 			}
@@ -228,6 +231,16 @@ func (m *team) commit() {
 		return
 	}
 	m.tryGit("commit", "-qam", "work") // it fails if nothing has changed
+}
+
+// missFirstFragment absorbs a few edits, and commits without the new fragment. With two variants that can happen only
+// once, so random steps seldom do it.
+func (m *team) missFirstFragment() {
+	for range 4 {
+		m.edit(pick(m, configs))
+	}
+	m.sync()
+	m.commitWithout([]string{"by-variant/big.yaml"})
 }
 
 // commitWithout commits all but some new fragments.
