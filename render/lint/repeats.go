@@ -28,6 +28,13 @@ func (it item) mayRepeat(p directives.Place) bool {
 	return it.edit == "" && p.Appends() || alwaysAdds(it.edit)
 }
 
+// isCured reports whether a later contribution removes the repeated item, as the fragment of a cell does in which two
+// others happen to meet.
+func (it item) isCured(p directives.Place, later []*facts) bool {
+	removes := func(f *facts) bool { return f.displaces || f.node.Get(directives.KeyRemove) != nil }
+	return slices.ContainsFunc(later, removes) && len(directives.NewFinder(p.Value().List()).Find(it.node)) < 2
+}
+
 // readItems finds the items of a contribution, and their classes.
 func (at *place) readItems(f *facts) {
 	for _, o := range operands(directives.Body(f.node)) {
@@ -76,7 +83,7 @@ func (l *Linter) repeats(p directives.Place, all []*facts) {
 			l.forget(f)
 		}
 		reshaped = reshaped || f.reshapes
-		f.mayRepeat = i > 0 && l.meet(p, f, certain, reshaped)
+		f.mayRepeat = i > 0 && l.meet(p, f, all[i+1:], certain, reshaped)
 		l.enter(f)
 	}
 }
@@ -92,11 +99,12 @@ func (l *Linter) forget(f *facts) {
 }
 
 // meet compares the items of a contribution with the current list. It returns true if only a replay can tell.
-func (l *Linter) meet(p directives.Place, f *facts, certain, reshaped bool) bool {
+func (l *Linter) meet(p directives.Place, f *facts, later []*facts, certain, reshaped bool) bool {
 	for _, it := range f.items {
 		isThere := it.class.list == l.lists
 		switch {
 		case !isThere && (!reshaped || it.node.Kind == yamltree.Scalar), !it.mayRepeat(p):
+		case it.isCured(p, later):
 		case !certain:
 			return true
 		default:
