@@ -78,7 +78,7 @@ var layers = []layer{
 
 	{"render/internal/edit/cover", tasks(""), "names fragments"},
 	{"render/internal/edit/changeset", tasks("bundle output"), "writes what others decide"},
-	{"render/internal/edit/prove", tasks("bundle @changeset"), "must not share the mistakes of what it checks"},
+	{"render/internal/edit/prove", tasks("bundle lint @changeset"), "must not share the mistakes of what it checks"},
 	{"render/internal/edit/axes", tasks("@changeset @cover"), "edits the matrix and proves nothing"},
 	{"render/internal/edit/placement", tasks("@changeset @cover @axes @spell"), "edits values and proves nothing"},
 	{"render/importer/...", tasks("bundle importer/... @cover"), "makes new files in memory"},

@@ -186,12 +186,9 @@ func (r *run) finish(ctx context.Context) error {
 			goals[n-1] = g
 		}
 	}
-	var touched []yamltree.Path
-	if len(r.reformatted) > 0 {
-		touched = append(touched, yamledit.Keys("outputs"))
-	}
 	draft := placement.Open(r.set, r.now.w, goals, r.spared)
-	if err := tidy.Reach(ctx, r.set, draft, touched...); err != nil {
+	barriers, err := tidy.Reach(ctx, r.set, draft, r.earlier())
+	if err != nil {
 		return err
 	}
 	placed, err := draft.Write()
@@ -200,8 +197,22 @@ func (r *run) finish(ctx context.Context) error {
 	}
 	r.noteSetups()
 	r.describe(placed)
+	r.noteBarriers(barriers)
 	r.keepPrivate(placed)
 	return r.prove(ctx, prove.Intent{Goals: r.goals()})
+}
+
+// earlier returns what the run has changed before it places values.
+func (r *run) earlier() (e tidy.Earlier) {
+	if len(r.reformatted) > 0 {
+		e.Touched = append(e.Touched, yamledit.Keys("outputs"))
+	}
+	for _, c := range r.before.configs {
+		if r.gone[c.Output.Slug] {
+			e.Removed = append(e.Removed, c.Cell)
+		}
+	}
+	return e
 }
 
 // keepPrivate tells the set from which configs the placed values come.

@@ -9,6 +9,7 @@ import (
 	"tailor/matrix"
 	"tailor/render"
 	"tailor/render/internal/edit/placement"
+	"tailor/render/internal/edit/tidy"
 )
 
 // describe writes a line for each change: what it is, which cells have it, and where it went.
@@ -24,6 +25,14 @@ func (r *run) describe(placed []placement.Placed) {
 	}
 	for _, line := range diag.Columns(rows, "   ") {
 		fmt.Fprintln(&r.out, strings.TrimRight(line, " "))
+	}
+}
+
+// noteBarriers writes a line for each new override that hides an inherited list.
+func (r *run) noteBarriers(all []tidy.Barrier) {
+	for _, b := range all {
+		fmt.Fprintln(&r.out, diag.Clean(fmt.Sprintf("note: `%s` in %s: edits of the inherited %s will not reach its cells",
+			b.Directive, r.set.Shown(b.File), b.Path)))
 	}
 }
 

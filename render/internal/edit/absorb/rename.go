@@ -72,7 +72,10 @@ func (n *renaming) renameValue(ctx context.Context, goals map[string]prove.Goal)
 			}
 		}
 	}
-	return n.renameIn(cells, goals)
+	if err := n.renameIn(cells, goals); err != nil {
+		return err
+	}
+	return n.renameGenerated(ctx)
 }
 
 // isNamedByAxis reports whether a parent gets another slug, and its child spells that with its own value of the axis.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"tailor/directives"
 	"tailor/internal/items"
@@ -85,13 +86,6 @@ func paramValue(text string, old *yamltree.Node) *yamltree.Node {
 // piece is a name in a template with its value, or the text between two names.
 type piece struct{ name, text string }
 
-func (p piece) String() string {
-	if p.name != "" {
-		return template.Of(p.name)
-	}
-	return template.Escape(p.text)
-}
-
 func filled(pieces []piece) string {
 	var b strings.Builder
 	for _, p := range pieces {
@@ -118,23 +112,59 @@ func split(n *yamltree.Node, v *view, given *yamltree.Node) (out []piece) {
 }
 
 // withNames returns a template for a string that keeps the names of an old one where their values are still there, or
-// nil if there are none.
-func withNames(pieces []piece, now *yamltree.Node) *yamltree.Node {
-	var head, tail []string
-	rest := now.Value
-	for ; len(pieces) > 0 && strings.HasSuffix(rest, pieces[len(pieces)-1].text); pieces = pieces[:len(pieces)-1] {
-		p := pieces[len(pieces)-1]
-		tail, rest = append(tail, p.String()), strings.TrimSuffix(rest, p.text)
-	}
-	for _, p := range pieces {
-		if before, after, ok := strings.Cut(rest, p.text); ok && (before == "" || !strings.Contains(after, p.text)) {
-			head, rest = append(head, template.Escape(before), p.String()), after
+// nil if there are none. A name must not become a part of another word.
+func withNames(old []piece, now *yamltree.Node) *yamltree.Node {
+	var text strings.Builder
+	done, hasName, oldEnd := 0, false, 0
+	for i, start := range positions(old, now.Value) {
+		p := old[i]
+		if oldEnd += len(p.text); p.name == "" || start < 0 {
+			continue
+		}
+		end := start + len(p.text)
+		was, is := neighbors(filled(old), oldEnd-len(p.text), oldEnd), neighbors(now.Value, start, end)
+		if (is[0] == "" || is[0] == was[0]) && (is[1] == "" || is[1] == was[1]) {
+			text.WriteString(template.Escape(now.Value[done:start]) + template.Of(p.name))
+			done, hasName = end, true
 		}
 	}
-	slices.Reverse(tail)
-	out := yamltree.NewString(strings.Join(head, "")+template.Escape(rest)+strings.Join(tail, ""), now.Style, now.Span)
-	if now.Kind != yamltree.Scalar || len(directives.UsedNames(out)) == 0 {
+	if now.Kind != yamltree.Scalar || !hasName {
 		return nil
 	}
-	return out
+	return yamltree.NewString(text.String()+template.Escape(now.Value[done:]), now.Style, now.Span)
+}
+
+// positions returns where a text has each piece, or -1. It takes the last pieces from the end of the text, and the
+// others in their order where they are unambiguous.
+func positions(pieces []piece, text string) []int {
+	starts := slices.Repeat([]int{-1}, len(pieces))
+	for n := len(pieces); n > 0 && strings.HasSuffix(text, pieces[n-1].text); n-- {
+		text = strings.TrimSuffix(text, pieces[n-1].text)
+		starts[n-1], pieces = len(text), pieces[:n-1]
+	}
+	done := 0
+	for i, p := range pieces {
+		if before, after, ok := strings.Cut(text[done:], p.text); ok && (before == "" || !strings.Contains(after, p.text)) {
+			starts[i], done = done+len(before), len(text)-len(after)
+		}
+	}
+	return starts
+}
+
+// neighbors returns what joins a part of a text to a longer word on its left and on its right: letters and digits, or
+// the dot in a version number.
+func neighbors(text string, start, end int) [2]string {
+	isLetter := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
+	isDot := func(i int) bool {
+		return i > 0 && i+1 < len(text) && text[i] == '.' && strings.Trim(text[i-1:i+2], "0123456789") == "."
+	}
+	left := text[len(strings.TrimRightFunc(text[:start], isLetter)):start]
+	right := text[end : len(text)-len(strings.TrimLeftFunc(text[end:], isLetter))]
+	if isDot(start - 1) {
+		left = "."
+	}
+	if isDot(end) {
+		right = "."
+	}
+	return [2]string{left, right}
 }

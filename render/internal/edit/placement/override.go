@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"tailor/directives"
+	"tailor/internal/ic"
 	"tailor/internal/yamledit"
 	"tailor/internal/yamltree"
 	"tailor/render/internal/edit/axes"
@@ -28,6 +29,12 @@ func (d *Draft) overrides(ch *change, l *Layer) []edit {
 			}
 		}
 	}
+	if whole := ch.ofUnnamedItem(); whole != nil {
+		item := spell.KeepingNames(ch.cell.view.raw.At(whole.at), whole.old, whole.now)
+		for _, n := range whole.contributions(item) {
+			out = append(out, d.into(l, "config", whole.nested(parent(whole.at), n), item))
+		}
+	}
 	at := ch.at
 	if ch.isItem() {
 		at = parent(at)
@@ -42,6 +49,21 @@ func (d *Draft) overrides(ch *change, l *Layer) []edit {
 		}
 	}
 	return out
+}
+
+// ofUnnamedItem returns the change of the whole item around a change, if no key names that item, else nil. A `$merge`
+// could only find it by its position, and would hit another item once somebody inserts one. Disks keep their positions.
+func (ch *change) ofUnnamedItem() *change {
+	view := ch.cell.view
+	for i, step := range parent(ch.at) {
+		if step.Index >= 0 && ch.at[0].Key != ic.LayoutKey && spell.IDOf(view.raw.At(ch.at[:i]).Items, step.Index) == nil {
+			at, wanted := ch.at[:i+1], ch.wanted[:i+1]
+			return &change{
+				position: position{at, wanted, ch.name}, cell: ch.cell, old: view.config.At(at), now: ch.cell.Want.At(wanted),
+			}
+		}
+	}
+	return nil
 }
 
 // values returns the ways to write the new value of a change. That of a removal is nil.

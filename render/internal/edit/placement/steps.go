@@ -59,6 +59,17 @@ func (d *Draft) Take(s Step) bool {
 	return true
 }
 
+// Confine lets edits change only the files that no cell but some new ones uses. nil lifts that limit.
+func (d *Draft) Confine(isNew func(*Cell) bool) { d.isNew = isNew }
+
+// isOffLimits reports whether an edit must leave a file alone.
+func (d *Draft) isOffLimits(name string) bool {
+	return d.spared(name) || d.isNew != nil && slices.ContainsFunc(d.users[name], func(c *Cell) bool { return !d.isNew(c) })
+}
+
+// Original returns the data that a file had before the edits, or nil.
+func (d *Draft) Original(name string) *yamltree.Node { return d.file(name, false).doc.Root }
+
 // Merge returns what some layers give a cell, with other trees for some files. Its names are not filled in.
 func (d *Draft) Merge(c *Cell, some []*Layer, trees Trees) *yamltree.Node {
 	return d.evaluate(c, some, trees).raw

@@ -49,7 +49,7 @@ func (d *Draft) try(g *group, ch *change, whole bool, edits []edit) bool {
 
 // outcomes returns what an edit does to the cells that use its files, or nil if that is not acceptable.
 func (d *Draft) outcomes(g *group, e edit, whole bool) map[*Cell]outcome {
-	if slices.ContainsFunc(slices.Collect(maps.Keys(e.trees)), d.spared) {
+	if slices.ContainsFunc(slices.Collect(maps.Keys(e.trees)), d.isOffLimits) {
 		return nil
 	}
 	out := map[*Cell]outcome{}

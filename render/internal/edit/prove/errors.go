@@ -48,6 +48,23 @@ func (p *proof) checkFileErrors() error {
 	})
 }
 
+// noteWarnings mentions the warnings that are new, such as one about a misspelt key in an edited config.
+func (p *proof) noteWarnings() {
+	if p.Adds || len(p.before.renderErrors) > 0 {
+		return
+	}
+	const most = 3
+	fresh := slices.DeleteFunc(slices.Clone(p.after.warnings), func(d diag.Diagnostic) bool {
+		return isAmong(d, p.before.warnings)
+	})
+	for _, d := range fresh[:min(most, len(fresh))] {
+		p.note("new warning: %s", brief(d))
+	}
+	if len(fresh) > most {
+		p.note("`tailor validate` shows %s", diag.Count(len(fresh)-most, "more warning"))
+	}
+}
+
 // sortErrors joins the errors that the edit has caused, and notes the first few of the others.
 func (p *proof) sortErrors(before, after []diag.Diagnostic, isCaused func(d diag.Diagnostic, isNew bool) bool) error {
 	const most = 3

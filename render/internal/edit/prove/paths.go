@@ -44,6 +44,9 @@ func hostFiles(c *bundle.Config) (names []string) {
 	return names
 }
 
+// Paths returns the paths of all files that a cell names, from the root of the workspace.
+func Paths(c *bundle.Config) []string { return append(namedBy(c), dependenciesOf(c)...) }
+
 // namedBy returns the paths in a config and its inline scripts, from the root. A base config need not be a file.
 func namedBy(c *bundle.Config) (names []string) {
 	ic.EachPath(c.Config, func(n, _ *yamltree.Node, use ic.Use) {

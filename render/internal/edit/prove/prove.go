@@ -5,7 +5,7 @@
 // script or the base config of another.
 //
 //	snapshot.go  all cells of one view, with their files and errors
-//	errors.go    which new errors the edit has caused
+//	errors.go    which new errors and warnings the edit has caused
 //	cells.go     which cells may differ, and inputs.go which of their files
 //	paths.go     the files that a changed cell names, which must still be there
 //	renamed.go   the files of renamed cells, which may have to move
@@ -118,6 +118,7 @@ func Check(ctx context.Context, set *changeset.Set, in Intent) (notes string, er
 			return "", err
 		}
 	}
+	p.noteWarnings()
 	p.noteLeftBehind()
 	p.noteOldNames()
 	p.noteEmptyLinks()

@@ -11,6 +11,7 @@ import (
 	"tailor/render"
 	"tailor/render/bundle"
 	"tailor/render/internal/edit/changeset"
+	"tailor/render/lint"
 )
 
 // snapshot has all cells of a workspace in one view, also those that `skip` leaves out.
@@ -24,6 +25,7 @@ type snapshot struct {
 	targets map[string]string // see target; many cells have the same files
 	// The errors that show when the workspace is opened, all up to those of the configs, and those about their files.
 	openErrors, renderErrors, fileErrors []diag.Diagnostic
+	warnings                             []diag.Diagnostic // with all that the lints find
 }
 
 // take makes the snapshot of a workspace with the changes of a set. look, if not nil, gets the open workspace last.
@@ -45,6 +47,7 @@ func take(ctx context.Context, set *changeset.Set, look func(*render.Workspace) 
 	for _, c := range Skipped(plan) {
 		plan.Cells, s.skipped[c] = append(plan.Cells, c), true
 	}
+	linter := lint.New(w, plan)
 	var ofFiles diag.Report // with a report of its own, the bundle is collected also if some cells have errors
 	o := bundle.Options{NoAssets: w.Settings.NoAssets, Trees: true, Conversions: true, Brief: true, ByStamp: true}
 	if s.Bundle, err = bundle.Collect(w, plan, &ofFiles, o); err != nil {
@@ -52,6 +55,7 @@ func take(ctx context.Context, set *changeset.Set, look func(*render.Workspace) 
 	}
 	s.Close()
 	s.renderErrors, s.fileErrors = errorsIn(w.Report()), errorsIn(&ofFiles)
+	s.warnings = warningsIn(w.Report(), &ofFiles, linter)
 	for i := range s.Configs {
 		s.bySlug[s.Configs[i].Output.Slug] = &s.Configs[i]
 	}
@@ -88,6 +92,18 @@ func Skipped(plan *render.Plan) (cells []*render.Cell) {
 
 func errorsIn(report *diag.Report) []diag.Diagnostic {
 	return slices.DeleteFunc(report.All(), func(d diag.Diagnostic) bool { return d.Severity != diag.Error })
+}
+
+// warningsIn returns what `tailor validate --strict` would report beside the errors of a workspace and of its files.
+func warningsIn(ofSources, ofFiles *diag.Report, linter *lint.Linter) []diag.Diagnostic {
+	all := diag.Report{Off: ofSources.Off}
+	all.Add(slices.DeleteFunc(slices.Concat(ofSources.All(), ofFiles.All()), func(d diag.Diagnostic) bool {
+		return d.Severity == diag.Error
+	})...)
+	if !ofSources.HasErrors() {
+		linter.Check(&all)
+	}
+	return all.All()
 }
 
 // exists reports whether there is a workspace. Before the first import there is none.

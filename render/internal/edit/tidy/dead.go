@@ -39,6 +39,7 @@ func (t *tidier) near(edited []*cell) []*layer {
 // dropDead removes the overrides at touched paths that change no config, and the params that nothing reads any more.
 func (t *tidier) dropDead(edited []*cell) {
 	names := slices.Sorted(maps.Keys(t.touched))
+	t.dropIdleConfigs(edited, names)
 	for _, l := range t.near(edited) {
 		tried, isNeeded := map[*node]bool{nil: true}, t.needed(l)
 		for _, name := range names {
@@ -56,6 +57,57 @@ func (t *tidier) dropDead(edited []*cell) {
 		}
 	}
 	t.dropParams(edited)
+}
+
+// dropIdleConfigs removes the config of a fragment if it has a touched path, and later layers undo all that it says.
+func (t *tidier) dropIdleConfigs(edited []*cell, touched []string) {
+	for _, l := range layersOf(edited) {
+		has := func(name string) bool {
+			at := t.touched[name]
+			return at[0].Key == "config" && t.section(l, nil).At(at) != nil
+		}
+		isLast := func(c *cell) bool { return t.lastWith(c, "config") == l }
+		if l.Fragment != nil && slices.ContainsFunc(touched, has) && !slices.ContainsFunc(l.Cells, isLast) {
+			trees := placement.Trees{}
+			t.put(l, trees, nil, "config")
+			t.Take(placement.Step{Trees: trees, Cells: l.Cells, Says: "a fragment that no cell needs"})
+		}
+	}
+}
+
+// cleanUpAfter removes the overrides and params that only some removed cells needed.
+func (t *tidier) cleanUpAfter(removed []*render.Cell) {
+	clear(t.touched)
+	names, seen := map[string][]string{}, map[*render.Layer]bool{} // the names in their layers, by image
+	for _, c := range removed {
+		for _, l := range filter(c.Layers, func(l *render.Layer) bool { return !seen[l] }) {
+			seen[l], names[c.Image.Name] = true, append(names[c.Image.Name], namesIn(l.Config())...)
+			t.touchAll(yamledit.Keys("config"), l.Config())
+			t.touchAll(yamledit.Keys("params"), l.Node(c.Image).Get("params"))
+		}
+	}
+	left := filter(t.Cells, func(c *cell) bool {
+		_, hasLost := names[c.Cell.Image.Name]
+		return hasLost
+	})
+	for image, all := range names {
+		names[image] = slices.Compact(slices.Sorted(slices.Values(all)))
+	}
+	for _, c := range left {
+		t.spare[c] = names[c.Cell.Image.Name]
+	}
+	t.dropDead(left)
+}
+
+// touchAll touches each path that a part of a layer says something about.
+func (t *tidier) touchAll(at yamltree.Path, n *node) {
+	if n != nil && !isMap(n) {
+		t.touch(at)
+		return
+	}
+	for _, key := range n.Keys() {
+		t.touchAll(at.Key(key), n.Get(key))
+	}
 }
 
 // dropParams removes the spare params of edited cells that no cell needs, and no fragment without cells names.

@@ -90,7 +90,7 @@ func (t *tidier) changeLayout(group []*cell) {
 	case file != "" && t.changeAlike(first, others, fixed, isAlike):
 		t.joinLayout(group, true) // else the file is edited
 	case isAlike && fitForParams(fixed, !first.Waits) && t.withParams(group, file, others, differing, nil):
-	case !t.joinLayout(group, false):
+	case !t.joinLayout(group, false) && (!first.Waits || !isAlike): // else a copy would miss edits of the inherited one
 		t.newLayout(group)
 	}
 }

@@ -91,8 +91,7 @@ func (t *tidier) homesBelow(l *layer, f fact, keepers []*cell) ([]*layer, bool) 
 	}
 	floor := func(*cell) *layer { return l }
 	homes, takers := t.homes(keepers, floor), filter(l.Cells, func(c *cell) bool { return !slices.Contains(keepers, c) })
-	return homes, slices.ContainsFunc(takers, func(c *cell) bool { return t.isNew[c] }) ||
-		len(homes) == 1 && (len(takers) > 1 || l.Fragment != nil) || len(t.homes(takers, floor)) > 1
+	return homes, len(homes) == 1 && (len(takers) > 1 || l.Fragment != nil) || len(t.homes(takers, floor)) > 1
 }
 
 // moveUp moves each value that edited cells have got to the widest layer whose cells all have it.

@@ -12,7 +12,6 @@ import (
 	"tailor/internal/yamledit"
 	"tailor/internal/yamltree"
 	"tailor/render"
-	"tailor/render/importer"
 	"tailor/render/internal/edit/placement"
 	"tailor/render/internal/edit/spell"
 )
@@ -36,7 +35,7 @@ type writer struct {
 	plain bool // no policy applies to lists
 	// references are `$include` and `$text`, by the places of what they stand for.
 	references map[source.Span]reference
-	defaults   map[source.Span]bool // the scalars that a plain one replaces
+	defaults   map[source.Span]bool // the values that have `$default`
 }
 
 type reference struct{ written, content *node }
@@ -47,7 +46,7 @@ func (t *tidier) writerFor(cells []*cell) writer {
 	w := writer{len(img.Policies()) == 0, map[source.Span]reference{}, map[source.Span]bool{}}
 	for _, l := range layersOf(cells) {
 		walk(t.section(l, nil, "config"), func(n *node) {
-			walk(n.Get(directives.KeyDefault), func(n *node) { w.defaults[n.Span] = n.Kind == yamltree.Scalar })
+			walk(n.Get(directives.KeyDefault), func(n *node) { w.defaults[n.Span] = true })
 			if content := t.Included(fileOf(img, n)); content != nil {
 				w.references[content.Span] = reference{n, content}
 			}
@@ -155,32 +154,12 @@ func (w writer) anew(p passage) *node {
 		return nil
 	case p.want == nil:
 		return yamledit.Value(directives.KeyUnset)
-	case p.inherited == nil || w.defaults[p.inherited.Span]:
+	case p.inherited == nil || p.inherited.Kind == yamltree.Scalar && w.defaults[p.inherited.Span]:
 		return w.folded(p.want)
 	case p.want.Kind == yamltree.List && p.inherited.Kind == yamltree.List:
-		return w.folded(w.list(p.inherited, p.want))
+		return w.folded(cmp.Or(w.listEdit(p.inherited, p.want), spell.Directive(directives.KeyReplace, p.want)))
 	}
 	return spell.Directive(directives.KeySet, w.folded(p.want))
-}
-
-// list says how a list differs from the inherited one, or all of it if that is as short.
-func (w writer) list(inherited, want *node) *node {
-	var kept, gone []*node
-	for _, m := range items.Pair(inherited.Items, want.Items) {
-		if m.Old >= 0 && (m.New < 0 || m.Moved || m.Changed) {
-			gone = append(gone, spell.Anchor(inherited.Items, m.Old))
-		} else if m.Old >= 0 {
-			kept = append(kept, inherited.Items[m.Old])
-		}
-	}
-	added := importer.Additions(yamledit.List(kept...), want, w.plain && gone == nil)
-	switch {
-	case added == nil && len(kept) < len(want.Items) || len(gone) > len(kept):
-		return spell.Directive(directives.KeyReplace, want)
-	case gone == nil:
-		return added
-	}
-	return yamledit.WithEntry(added, 0, yamledit.Entry(directives.KeyRemove, yamledit.List(gone...)))
 }
 
 // folded returns a value with references in place of the files that they stand for.

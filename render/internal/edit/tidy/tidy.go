@@ -6,12 +6,14 @@
 //	layouts.go  keeps disk layouts whole: another value is a param, other partitions are another file
 //	variant.go  writes the fragment of a new variant at once, by say.go
 //	parts.go    lets a variant use a part that it has, and leave one that it mostly takes back
+//	lists.go    edits an inherited list in place of replacing it, and reports the overrides that still hide one
 //	move.go     moves a value down that many cells take back, and one up that all have
 //	dead.go     removes overrides that do nothing
 //	comments.go lets the comments follow
 //
 // It looks only at the values that the edits touch (facts.go). Each step is a proposal that the draft checks by
-// merging, and none is needed for the right data: where a step fails, the override stays.
+// merging, and none is needed for the right data: where a step fails, the override stays. For a new variant no step
+// may change a file of another one, because that would conflict with open branches.
 package tidy
 
 import (
@@ -22,6 +24,7 @@ import (
 	"tailor/internal/template"
 	"tailor/internal/yamledit"
 	"tailor/internal/yamltree"
+	"tailor/render"
 	"tailor/render/internal/edit/changeset"
 	"tailor/render/internal/edit/placement"
 )
@@ -38,6 +41,8 @@ type tidier struct {
 
 	set   *changeset.Set
 	isNew map[*cell]bool
+	// before has the config and the params that each edited cell had.
+	before map[*cell][2]*node
 	// gained and lost have the facts of the edited cells that the run has changed.
 	gained, lost map[*cell]facts
 	// touched has the paths in a layer at which an override may have become idle.
@@ -50,50 +55,63 @@ type tidier struct {
 	moved map[string]bool
 }
 
-// Reach edits a draft until each cell has its config. The cells that wait are new. touched are paths in layers that
-// were edited before.
-func Reach(ctx context.Context, set *changeset.Set, d *placement.Draft, touched ...yamltree.Path) error {
+// Earlier says what a run has done to the sources before the draft was opened.
+type Earlier struct {
+	// Touched are paths in layers that it has edited.
+	Touched []yamltree.Path
+	// Removed are the cells that it has removed.
+	Removed []*render.Cell
+}
+
+// Reach edits a draft until each cell has its config. The cells that wait are new.
+func Reach(ctx context.Context, set *changeset.Set, d *placement.Draft, earlier Earlier) ([]Barrier, error) {
 	t := &tidier{
 		Draft: d, set: set, isNew: map[*cell]bool{}, gained: map[*cell]facts{}, lost: map[*cell]facts{},
 		touched: map[string]yamltree.Path{}, spare: map[*cell][]string{}, moved: map[string]bool{},
-		written: map[*cell]*layer{},
+		written: map[*cell]*layer{}, before: map[*cell][2]*node{},
 	}
+	var edited, added []*cell
+	for _, c := range d.Cells {
+		if t.isNew[c] = c.Waits; c.Waits {
+			added = append(added, c)
+		} else if !yamltree.Equal(c.Config, c.Want) {
+			raw, _, params := d.Current(c)
+			edited, t.before[c] = append(edited, c), [2]*node{raw, params}
+		}
+	}
+	t.changeLayouts(edited)
+	if err := d.Reach(ctx); err != nil {
+		return nil, err
+	}
+	if err := t.addVariants(ctx, added, earlier.Touched); err != nil {
+		return nil, err
+	}
+	t.cleanUp(ctx, edited, earlier.Touched)
+	t.cleanUpAfter(earlier.Removed)
+	for c, l := range t.written {
+		t.giveComments(c, l.File)
+	}
+	return t.barriers(slices.Concat(edited, added)), ctx.Err()
+}
+
+// cleanUp makes the sources plainer where the configs of some cells have changed, and at the touched paths.
+func (t *tidier) cleanUp(ctx context.Context, edited []*cell, touched []yamltree.Path) {
+	clear(t.touched)
+	clear(t.gained)
+	clear(t.lost)
 	for _, at := range touched {
 		t.touch(at)
 	}
-	var edited []*cell
-	before := map[*cell][2]*node{}
-	for _, c := range d.Cells {
-		if t.isNew[c] = c.Waits; c.Waits || !yamltree.Equal(c.Config, c.Want) {
-			raw, _, params := d.Current(c)
-			edited, before[c] = append(edited, c), [2]*node{raw, params}
-		}
-	}
-	t.changeLayouts(filter(edited, func(c *cell) bool { return !c.Waits }))
-	err := d.Reach(ctx)
 	for _, c := range edited {
-		if c.Waits && err == nil {
-			before[c] = [2]*node{t.raw(c)}
-			err = t.writeVariant(ctx, c)
-		}
-	}
-	if err != nil {
-		return err
-	}
-	for _, c := range edited {
-		t.noteChanges(c, before[c][0], before[c][1])
+		t.noteChanges(c, t.before[c][0], t.before[c][1])
 	}
 	carry := t.holdComments(t.near(edited))
-	for _, pass := range []func([]*cell){t.dropDead, t.leaveParts, t.moveDown, t.moveUp, t.dropDead} {
+	for _, pass := range []func([]*cell){t.dropDead, t.editLists, t.leaveParts, t.moveDown, t.moveUp, t.dropDead} {
 		if ctx.Err() == nil {
 			pass(edited)
 		}
 	}
 	carry()
-	for c, l := range t.written {
-		t.giveComments(c, l.File)
-	}
-	return ctx.Err()
 }
 
 // noteChanges notes in what a cell differs from the config and the params that it had.

@@ -1,0 +1,61 @@
+package absorb
+
+import (
+	"context"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"tailor/internal/layout"
+	"tailor/internal/yamledit"
+	"tailor/internal/yamltree"
+	"tailor/render/internal/edit/prove"
+)
+
+// renameGenerated updates the entries of `generated:` that spell out the old value, if a cell now names such a file by
+// the new one. An entry stays beside its new form if a cell still needs it.
+func (n *renaming) renameGenerated(ctx context.Context) error {
+	cells, err := prove.Cells(ctx, n.set)
+	if err != nil {
+		return err
+	}
+	var named, unlisted []string
+	for i := range cells {
+		for _, name := range prove.Paths(&cells[i]) {
+			if named = append(named, name); !layout.Covers(cells[i].Cell.Image.Generated, name) {
+				unlisted = append(unlisted, name)
+			}
+		}
+	}
+	inList := func(dir string) func(*yamltree.Node) *yamltree.Node {
+		covers := func(entry string, names []string) bool {
+			globs := []string{path.Join(layout.EscapeGlob(dir), entry)}
+			return slices.ContainsFunc(names, func(name string) bool { return layout.Covers(globs, name) })
+		}
+		return func(root *yamltree.Node) *yamltree.Node {
+			for i, old := range slices.Backward(root.Get("generated").List()) {
+				entry := strings.ReplaceAll(old.Value, n.old.Value, n.name)
+				if entry == old.Value || !covers(entry, unlisted) {
+					continue
+				}
+				list, item := root.Get("generated"), yamledit.String(entry)
+				if covers(old.Value, named) {
+					list = yamledit.WithItems(list, i+1, item)
+				} else {
+					list = yamledit.With(list, yamltree.Path{}.Item(i), yamledit.InPlaceOf(old, item))
+				}
+				root = yamledit.With(root, yamledit.Keys("generated"), list)
+				fmt.Fprintf(&n.out, "generated: %s → %s; change the step that makes it\n", old.Value, entry)
+			}
+			return root
+		}
+	}
+	for _, name := range n.images {
+		e := n.editor(name)
+		if err := e.EditDefinition(inList(e.Image.Dir)); err != nil {
+			return err
+		}
+	}
+	return n.set.Edit(n.now.w.Marker(), inList("."))
+}
