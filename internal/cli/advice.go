@@ -54,8 +54,12 @@ func (s *run) askQuestions(r *engine.Rendered) bool {
 		if d.State == output.NoCell {
 			forSources = shell.Join(append([]string{"rm"}, all...))
 		}
+		subject := "config"
+		if d.Text == nil {
+			subject = "deletion"
+		}
 		s.step("to decide", all, append(strings.Split(d.Question, "\n"),
-			"if the config is right, run `"+s.forExport("absorb", append([]string{"--force"}, all...)...)+"`",
+			"if the "+subject+" is right, run `"+s.forExport("absorb", append([]string{"--force"}, all...)...)+"`",
 			"if the sources are right, run `"+forSources+"`")...)
 	}
 	return len(firsts) > 0

@@ -40,6 +40,8 @@ func (r *Repository) Changes(ctx context.Context, commit string, globs []string,
 type Summary struct {
 	// Short is its abbreviated name, and Subject the first line of its message.
 	Short, Subject string
+	// IsRevert is true if its message says that it reverts another commit.
+	IsRevert bool
 	// Files are the files that it changed, by their paths from the top. A merge has none.
 	Files []string
 }
@@ -47,10 +49,13 @@ type Summary struct {
 // Summarize describes a commit, which must be given by its full name.
 func (r *Repository) Summarize(ctx context.Context, commit string) (Summary, error) {
 	out, err := r.git.run(ctx, "diff-tree", "-r", "-z", "--root", "--always", "--no-renames", "--name-only",
-		"--abbrev", "--format=%h %s", commit, "--")
+		"--abbrev", "--format=%h %B", commit, "--")
 	title, files, _ := strings.Cut(out, "\x00")
 	s := Summary{Files: strings.FieldsFunc(strings.TrimPrefix(files, "\n"), func(r rune) bool { return r == 0 })}
-	s.Short, s.Subject, _ = strings.Cut(title, " ")
+	short, message, _ := strings.Cut(title, " ")
+	s.Subject, _, _ = strings.Cut(message, "\n")
+	message = strings.ToLower(message)
+	s.Short, s.IsRevert = short, strings.HasPrefix(message, "revert") || strings.Contains(message, "this reverts commit")
 	return s, err
 }
 

@@ -58,7 +58,7 @@ type Difference struct {
 	Author          Author
 	// IsOrder says that both values are lists whose items have another order.
 	IsOrder bool
-	// Doubt is that of the [Agreement], if nothing else keeps one side from winning.
+	// Doubt is that of the [Agreement]. It is empty if one side wins, and if both have really changed.
 	Doubt string
 }
 
@@ -108,11 +108,11 @@ func (m *merger) value(name string, part Part, config, sources *yamltree.Node) *
 	return yamltree.NewMap(entries, sources.Span)
 }
 
-// author returns who has changed a value since the agreement, and the doubt if that is the reason for [Both].
+// author returns who has changed a value since the agreement, and the Doubt of the [Difference].
 func (a Agreement) author(configChanged, sourcesChanged bool) (_ Author, doubt string) {
 	switch {
 	case !a.Known:
-		return Unknown, ""
+		return Unknown, a.Doubt
 	case configChanged == sourcesChanged:
 		return Both, ""
 	case a.Doubt != "" && (sourcesChanged || a.IsMutual):

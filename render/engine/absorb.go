@@ -54,7 +54,7 @@ func (s absorbing) absorb(ctx context.Context) error {
 		return nil
 	}
 	return s.withExport(ctx, nil, func(w *render.Workspace, want output.Want) error {
-		review := s.newReview(ctx, w, exportOptions(w, s.OutputDir))
+		review := s.newReview(ctx, w, exportOptions(w, s.OutputDir), want)
 		defer review.Close()
 		want.Review = review.Judge
 		changes, faults, err := output.CompareContext(ctx, want)

@@ -83,7 +83,7 @@ func (s delivery) deliverBundle(
 	}
 	work.Begin(ctx, "comparing")
 	if s.command == "export" {
-		err = s.export(ctx, s.newReview(ctx, w, o), want, r)
+		err = s.export(ctx, s.newReview(ctx, w, o, want), want, r)
 	} else if err = s.bring(ctx, want, r); err == nil {
 		s.noteEdits(ctx, w, len(b.Configs), func(i int) *bundle.Config { return &b.Configs[i] })
 	}

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"bufio"
 	"cmp"
 	"context"
 	"fmt"
@@ -28,7 +29,9 @@ func (s delivery) export(ctx context.Context, review *exported.Review, want outp
 		return err
 	}
 	if s.Mode == Check {
-		s.findDrifts(ctx, review, r)
+		if err := s.findDrifts(ctx, review, r); err != nil {
+			return err
+		}
 		for _, file := range review.Broken() {
 			s.Notify("note: " + file + " has a merge conflict that is not resolved")
 		}
@@ -57,8 +60,9 @@ func (s *run) noteEdits(ctx context.Context, w *render.Workspace, n int, config 
 }
 
 // newReview returns the review of an export whose messages suggest commands for this workspace.
-func (s *run) newReview(ctx context.Context, w *render.Workspace, o bundle.Options) *exported.Review {
+func (s *run) newReview(ctx context.Context, w *render.Workspace, o bundle.Options, want output.Want) *exported.Review {
 	review := exported.New(ctx, w, o)
+	review.Skipped = want.Spared
 	if s.Workspace.Value != "" {
 		review.Flags = []string{"--manifest", s.Workspace.Value}
 	}
@@ -67,14 +71,15 @@ func (s *run) newReview(ctx context.Context, w *render.Workspace, o bundle.Optio
 
 // findDrifts finds out why exported configs differ. A config beside them that no cell makes is a difference if it was
 // left over from an export, and a warning otherwise.
-func (s delivery) findDrifts(ctx context.Context, review *exported.Review, r *Rendered) {
+func (s delivery) findDrifts(ctx context.Context, review *exported.Review, r *Rendered) error {
 	ignored := sync.OnceValue(func() map[string]bool {
 		all, _ := revision.IgnoredBelow(ctx, r.Dir) // at worst there is a warning too many
 		return all
 	})
 	r.Drifts = slices.DeleteFunc(r.Changes.Drifts(), func(d output.Drift) bool {
-		return d.State == output.InSync || d.State == output.NoCell && ignored()[d.Path]
+		return d.State == output.InSync || review.IsSkipped(d) || d.State == output.NoCell && ignored()[d.Path]
 	})
+	diffs := bufio.NewWriter(cmp.Or(s.Diffs, io.Discard))
 	for _, left := range review.Leftovers() {
 		i := slices.IndexFunc(r.Drifts, func(d output.Drift) bool { return d.Path == left.Path })
 		if i < 0 { // the manifest or the history knows it, so it is printed already
@@ -82,13 +87,14 @@ func (s delivery) findDrifts(ctx context.Context, review *exported.Review, r *Re
 			continue
 		}
 		r.Drifts[i], r.Differs = left, true
-		fmt.Fprintf(cmp.Or(s.Diffs, io.Discard), "%-9s  %s\n", output.Stale, diag.Clean(filepath.Join(r.Dir, left.Path)))
+		fmt.Fprintf(diffs, "%-9s  %s\n", output.Stale, diag.Clean(filepath.Join(r.Dir, left.Path)))
 	}
 	for _, d := range r.Drifts {
 		if d.State == output.NoCell && d.Question == "" {
 			s.Report.Add(review.NoCell(d.Path))
 		}
 	}
+	return diffs.Flush()
 }
 
 // Export is [Render] for configs that are committed: it writes them without other files, by default each beside its

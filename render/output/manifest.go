@@ -128,7 +128,8 @@ func (c *comparison) checkPast(err error) {
 // damagedManifest returns the error about a manifest that cannot be read. For an export it does not suggest `--force`,
 // which would also discard the edits of all configs.
 func (c *comparison) damagedManifest(name string) diag.Diagnostic {
-	what, help := " has a merge conflict", "run `tailor render --force`, which writes it anew and overwrites files that differ"
+	what := " has a merge conflict"
+	help := "run `tailor render --force`, which writes it anew and overwrites files that differ"
 	if source.New("", c.pastText()).Conflict().IsZero() {
 		what, help = " is not a valid manifest", "restore it, or "+help
 	}

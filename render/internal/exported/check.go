@@ -31,6 +31,9 @@ func (r *Review) Check(wanted []bundle.Config) func([]*output.Case) {
 				missing = append(missing, k.Path)
 			case len(f.undecided()) > 0 || k.State == output.Unrecorded:
 				f.Question = strings.Join(append([]string{f.headline("the config")}, f.reasons()...), "\n")
+				if edits := f.editedNames(); len(edits) > 0 {
+					f.Question += "\ndeciding for the sources also drops the edit of " + diag.Some(edits, mostShown)
+				}
 			}
 		}
 		for _, f := range r.deletedByCommit(missing) {
@@ -47,8 +50,11 @@ func (r *Review) checkOrphan(f *Finding, wanted []bundle.Config) {
 	}
 	switch {
 	case f.State == output.SourcesChanged && f.doubt == "":
-	case f.State != output.NoCell || r.looksExported(f, wanted) && r.history.tracks(f.Path):
+	case f.State != output.NoCell || r.looksExported(f, wanted) && !r.IsSkipped(f.Drift) && r.history.tracks(f.Path):
 		f.Question = strings.Join(append([]string{"no cell makes this config"}, f.reasons()...), "\n")
+		if f.State == output.NoCell && !r.w.Settings.ExportHeader {
+			f.Question += "\nif it is not meant for tailor, set `export.header: true`, which marks the configs that are"
+		}
 	}
 }
 
@@ -58,7 +64,7 @@ func (r *Review) looksExported(f *Finding, wanted []bundle.Config) bool {
 		return hasHeader
 	}
 	seen := map[*render.Image]bool{}
-	return slices.ContainsFunc(wanted, func(c bundle.Config) bool {
+	return isSlug(layout.Stem(path.Base(f.Path))) || slices.ContainsFunc(wanted, func(c bundle.Config) bool {
 		img := c.Cell.Image
 		isNeighbor := !seen[img] && path.Dir(c.Path) == path.Dir(f.Path)
 		seen[img] = true
@@ -66,25 +72,20 @@ func (r *Review) looksExported(f *Finding, wanted []bundle.Config) bool {
 	})
 }
 
-// couldName reports whether an image would give a config some name, if its axes had other values.
+// isSlug reports whether a name ends in a format, as the default names of configs do.
+func isSlug(name string) bool {
+	last := strings.LastIndexByte(name, '_')
+	return last > 0 && slices.Contains(matrix.Formats, name[last+1:])
+}
+
+// couldName reports whether the `fileName` of an image would give some name, if its axes had other values.
 func couldName(img *render.Image, file string) bool {
-	pattern := "${slug}"
-	if n := img.Node().Get("fileName"); !n.IsNull() {
-		pattern = layout.Stem(n.Value)
-	}
 	allows := func(name, value string) bool {
-		switch name {
-		case "slug":
-			format := value[strings.LastIndexByte(value, '_')+1:]
-			return matrix.Image(value) == img.Name && slices.Contains(matrix.Formats, format)
-		case "name":
-			return value == img.Name
-		case "format", matrix.ArchAxis:
-			return matrix.ValidName(value)
-		}
-		return slices.Contains(img.Matrix.AxisNames(), name) && matrix.ValidName(value)
+		isOpen := name == "format" || name == matrix.ArchAxis || slices.Contains(img.Matrix.AxisNames(), name)
+		return isOpen && matrix.ValidName(value) || name == "name" && value == img.Name || name == "slug" && isSlug(value)
 	}
-	return template.Match(pattern, layout.Stem(file), allows) != nil
+	pattern := img.Node().Get("fileName")
+	return !pattern.IsNull() && template.Match(layout.Stem(pattern.Value), layout.Stem(file), allows) != nil
 }
 
 // Leftovers returns the configs without a cell about which a check has a question.

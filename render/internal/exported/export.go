@@ -23,16 +23,18 @@ func (r *Review) Export(force bool) func([]*output.Case) {
 		for _, k := range cases {
 			switch f := r.findings[k.Path]; {
 			case k.Config == nil:
-				r.prune(f, keep)
+				r.prune(f, keep, force)
 			case k.Text == nil:
 				missing = append(missing, k.Path)
 			case k.State == output.Unrecorded && !force:
-				f.Objection = r.question(f, output.CodeForeign)
+				f.Objection = r.question(r.groupOf(f), output.CodeForeign)
 			case keep && (k.State == output.FileEdited || k.State == output.BothChanged):
 				f.Objection = r.unabsorbed(f)
 			default:
-				f.Objection = r.overruled(f)
 				r.replace(f)
+				if !force {
+					f.Objection = r.overruled(f)
+				}
 			}
 		}
 		r.followRenames(cases, missing)

@@ -17,6 +17,7 @@ package exported
 import (
 	"bytes"
 	"context"
+	"path/filepath"
 	"slices"
 
 	"tailor/internal/diag"
@@ -42,6 +43,8 @@ type Review struct {
 
 	// Flags are added to each command that a message suggests.
 	Flags []string
+	// Skipped reports whether `skip` leaves out the cell of a slug. It may be nil.
+	Skipped func(slug string) bool
 }
 
 // Finding is what a review knows about a config that is not as its sources print it.
@@ -57,8 +60,9 @@ type Finding struct {
 	faults    []diag.Diagnostic // of its YAML
 	sources   *yamltree.Node
 	merged    *yamltree.Node
+	absorbed  *entry // the record of an absorb since HEAD moved, or nil
 	announced bool   // the changes of its values are printed
-	doubt     string // without a cell: when it lost that, if the change was not plain
+	doubt     string // for a config without a cell: when the cell was removed, if that may be an accident
 	isCutOff  bool   // a shallow clone ends before the history answers
 }
 
@@ -82,7 +86,8 @@ func (r *Review) Judge(cases []*output.Case) {
 	var open []*Finding
 	for _, k := range cases {
 		f := &Finding{Case: k}
-		if r.findings[k.Path] = f; k.State != output.InSync && k.Text != nil && !r.byRecord(f) {
+		r.findings[k.Path] = f
+		if k.State != output.InSync && k.Text != nil && !r.IsSkipped(k.Drift) && !r.byRecord(f) {
 			open = append(open, f)
 		}
 	}
@@ -93,37 +98,67 @@ func (r *Review) Judge(cases []*output.Case) {
 		if f.Config == nil {
 			r.judgeOrphan(f)
 		} else {
-			r.merge(f, r.history.past(f))
+			r.merge(f, r.pastOf(f))
 			f.Printed = f.Printed || r.history.hasPrinted(f.Path, f.Text)
 		}
 	}
 }
 
-// byRecord judges a config by the record, and reports whether that knows it.
+// IsSkipped reports whether a config that seems to have no cell is that of a skipped one.
+func (r *Review) IsSkipped(d output.Drift) bool {
+	return d.State == output.NoCell && r.Skipped != nil && r.Skipped(r.w.Slug(filepath.Join(r.dir, d.Path)))
+}
+
+// byRecord judges a config by the record, and reports whether that is enough.
 func (r *Review) byRecord(f *Finding) bool {
 	last := r.record.current(f.Path, f.Recorded)
 	if last == nil {
 		return f.Config == nil && f.Recorded == "" && !r.isCheck && r.record.isCurrent() // the last export has seen it
 	}
 	switch doubt := r.history.unfinished(f); {
+	case last.Absorbed && len(r.history.heads()) == 1:
+		f.absorbed = last
+		return false
 	case f.Config == nil:
 		f.doubt = doubt
 	case bytes.Equal(last.Text, f.Text) && doubt == "":
 		f.State = output.SourcesChanged
 	default:
-		old := parse(last.Text)
-		r.merge(f, func(part threeway.Part) threeway.Agreement {
-			return threeway.Agreement{Value: part(old), Known: true, Doubt: doubt}
-		})
+		r.merge(f, since(parse(last.Text), doubt))
 	}
 	return true
+}
+
+// since is the past of two sides that both had one tree, with a doubt about later changes of the sources.
+func since(old *yamltree.Node, doubt string) threeway.Past {
+	return func(part threeway.Part) threeway.Agreement {
+		return threeway.Agreement{Value: part(old), Known: true, Doubt: doubt}
+	}
+}
+
+// pastOf returns the history of a config. The record of an absorb comes first, unless the sources have gone back to what
+// HEAD has, as after `git restore`: then a committed edit is as unabsorbed as it is in a clone.
+func (r *Review) pastOf(f *Finding) threeway.Past {
+	committed := r.history.past(f)
+	if f.absorbed == nil {
+		return committed
+	}
+	recorded, head := since(parse(f.absorbed.Text), r.history.unfinished(f)), r.history.at(r.history.heads()[0], f.Path)
+	return func(part threeway.Part) threeway.Agreement {
+		old, config := recorded(part), part(f.doc.Root)
+		if head.sources != nil && yamltree.Equal(old.Value, config) && yamltree.Equal(part(head.config()), config) &&
+			yamltree.Equal(part(head.sources), part(f.sources)) {
+			return committed(part)
+		}
+		return old
+	}
 }
 
 // isAsCommitted judges a config that is as HEAD has it and prints it, and reports whether it is one. That spares
 // parsing most configs, and looking for them in earlier commits.
 func (r *Review) isAsCommitted(f *Finding) bool {
 	heads := r.history.heads()
-	if f.Config == nil || len(heads) != 1 || r.history.operation != "" {
+	if f.Config == nil || f.absorbed != nil || len(heads) != 1 || r.history.operation != "" {
 		return false
 	}
 	v := r.history.at(heads[0], f.Path)

@@ -72,7 +72,7 @@ func (r *Review) fault(f *Finding, d diag.Diagnostic, differences []threeway.Dif
 
 // unabsorbed returns the error about an edit that an export must keep.
 func (r *Review) unabsorbed(f *Finding) *diag.Diagnostic {
-	if d := cmp.Or(r.unreadable(f, CodeNotAbsorbed), r.Conflict(f)); d != nil {
+	if d := cmp.Or(r.unreadable(f, CodeNotAbsorbed), r.Conflict(f, false)); d != nil {
 		return d
 	}
 	return r.fault(f, diag.Diagnostic{

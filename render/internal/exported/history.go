@@ -40,7 +40,7 @@ type history struct {
 	summaries map[string]revision.Summary
 
 	followed    []*Finding                     // a commit is read for all of these at once
-	changes     map[string][]string            // for a commit, the latest one up to it that changed them, and the parents of that
+	changes     map[string][]string            // by commit: their last change up to it, then its parents
 	versions    map[string]map[string]*version // by path and commit
 	oldest      map[string]string              // by path, the commit that was read last
 	lastChanges map[origin][]string            // of the sources

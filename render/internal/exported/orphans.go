@@ -21,10 +21,9 @@ func (r *Review) judgeOrphan(f *Finding) {
 	p, isLikely := r.history.partingOf(f), r.mayBeExported(f)
 	for depth, v := range r.history.orphanLine(f) {
 		switch isSame := bytes.Equal(v.text, f.Text); {
+		case f.absorbed != nil && v.sources != nil && depth == 0: // the record knows that its edits are absorbed
 		case v.sources != nil && (isSame || f.Slug == ""):
-			if f.State, f.Slug, f.Image = output.BothChanged, v.slug, v.image; isSame && yamltree.Equal(v.config(), v.sources) {
-				f.State = output.SourcesChanged
-			}
+			f.takeCellFrom(v)
 		case v.text == nil && depth > 0: // it came without a cell, whatever the manifest of another branch says
 			f.State = output.NoCell
 		case isSame && isLikely:
@@ -36,7 +35,15 @@ func (r *Review) judgeOrphan(f *Finding) {
 		}
 		return
 	}
-	f.isCutOff = f.State == output.NoCell && p.isCutOff()
+	f.isCutOff = f.State == output.NoCell && p.isShallow()
+}
+
+// takeCellFrom gives a config without a cell the one that it had in a version, and notes whether it was edited.
+func (f *Finding) takeCellFrom(v *version) {
+	f.State, f.Slug, f.Image = output.BothChanged, v.slug, v.image
+	if bytes.Equal(v.text, f.Text) && yamltree.Equal(v.config(), v.sources) {
+		f.State = output.SourcesChanged
+	}
 }
 
 // mayBeExported reports whether it is worth searching the history for the cell of a config. Where the record has seen an
@@ -121,10 +128,12 @@ func (r *Review) followRenames(cases []*output.Case, missing []string) {
 
 // prune asks for a copy of a config that is removed, if it has lines of a person that no commit has. If it may have
 // lost its cell by accident, keep stops the export.
-func (r *Review) prune(f *Finding, keep bool) {
+func (r *Review) prune(f *Finding, keep, force bool) {
 	if f.State == output.SourcesChanged && f.doubt != "" {
-		if f.Copy, f.Objection = true, r.overruled(f); keep {
+		if f.Copy, f.announced = true, force; keep {
 			f.Objection = r.orphanQuestion(f)
+		} else if !force {
+			f.Objection = r.overruled(f)
 		}
 		return
 	}

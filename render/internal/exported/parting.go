@@ -6,7 +6,6 @@ import (
 	"path"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"tailor/internal/diag"
 	"tailor/internal/revision"
@@ -60,15 +59,14 @@ func (p *parting) doubt(before *version) string {
 	return ""
 }
 
-// revertsSources reports whether the two sides stopped agreeing in a commit that `git revert` made, and that changed
-// sources. A value that only the config lost there may have been exported from a colleague's commit.
+// revertsSources reports whether the two sides stopped agreeing in a revert that changed sources. A value
+// that only the config lost there may have been exported from a colleague's commit.
 func (p *parting) revertsSources() bool {
 	if len(p.suspects) == 0 {
 		return false
 	}
 	commit := p.h.changes[p.suspects[0].commit][0] // it has a parent, so it is known
-	return strings.HasPrefix(p.h.summary(commit).Subject, `Revert "`) &&
-		slices.Index(p.h.lastChange(origin{commit, p.f.Config.Cell.Image}), commit) == 0
+	return p.h.summary(commit).IsRevert && slices.Index(p.h.lastChange(origin{commit, p.f.Config.Cell.Image}), commit) == 0
 }
 
 // reachedStart reports whether the oldest suspect is the first commit that the repository has.
@@ -76,8 +74,8 @@ func (p *parting) reachedStart() bool {
 	return len(p.suspects) > 0 && len(p.h.changes[p.suspects[len(p.suspects)-1].commit]) == 1
 }
 
-// isCutOff reports whether a shallow clone has ended the search.
-func (p *parting) isCutOff() bool { return p.reachedStart() && p.h.isShallow() }
+// isShallow reports whether a shallow clone has ended the search.
+func (p *parting) isShallow() bool { return p.reachedStart() && p.h.isShallow() }
 
 // past returns the history of a config. At a merge it follows the parent that brought the difference, as blame does.
 func (h *history) past(f *Finding) threeway.Past {
@@ -103,6 +101,7 @@ func (h *history) past(f *Finding) threeway.Past {
 			}
 			p.differ(v)
 		}
+		f.isCutOff = f.isCutOff || p.isShallow()
 		return threeway.Agreement{Doubt: p.doubtAtEnd()}
 	}
 }
@@ -113,12 +112,12 @@ func (p *parting) doubtAtEnd() string {
 	if !p.reachedStart() {
 		return ""
 	}
-	if p.f.isCutOff = p.isCutOff(); !p.f.isCutOff {
+	if !p.isShallow() {
 		return p.doubt(nil)
 	}
 	for _, name := range p.h.recordedSources(p.f.Path) {
 		if _, err := os.Lstat(filepath.Join(p.h.root, name)); err != nil {
-			return "in a commit that lacks `" + name + "`"
+			return "in an unknown commit, and the manifest lists `" + name + "`, which is missing"
 		}
 	}
 	return ""

@@ -31,7 +31,7 @@ func (f *Finding) reasons() (all []string) {
 		all = append(all, "its cell was removed "+f.doubt)
 	}
 	for _, d := range f.Differences {
-		if reason := "they stopped agreeing " + d.Doubt; d.Doubt != "" && !slices.Contains(all, reason) {
+		if reason := "the difference arose " + d.Doubt; d.Doubt != "" && !slices.Contains(all, reason) {
 			all = append(all, reason)
 		}
 	}
@@ -50,28 +50,30 @@ func (f *Finding) headline(file string) string {
 	return file + " differs from its sources, and tailor cannot tell which is right"
 }
 
-// Conflict returns the error about the values of a config for which neither side wins, or nil.
-func (r *Review) Conflict(f *Finding) *diag.Diagnostic {
-	if len(f.undecided()) == 0 {
+// Conflict returns the error about the values of a config for which neither side wins, or nil. Unless the config was
+// named, configs with the same question get the same error. So it is printed once, and one command answers it for all.
+func (r *Review) Conflict(f *Finding, isNamed bool) *diag.Diagnostic {
+	switch {
+	case len(f.undecided()) == 0:
 		return nil
+	case isNamed:
+		return r.question([]*Finding{f}, CodeBothChanged)
 	}
-	return r.question(f, CodeBothChanged)
+	return r.question(r.groupOf(f), CodeBothChanged)
 }
 
-// question asks whether a config or its sources are right. Configs with the same question get the same error, so that
-// it is printed once and one command answers it for all.
-func (r *Review) question(f *Finding, code diag.Code) *diag.Diagnostic {
-	if d := r.unreadable(f, code); d != nil {
+// question asks whether some configs or their sources are right.
+func (r *Review) question(group []*Finding, code diag.Code) *diag.Diagnostic {
+	if d := r.unreadable(group[0], code); d != nil {
 		return d
 	}
-	group := r.groupOf(f)
 	f, files := group[0], make([]string, len(group))
 	for i, member := range group {
 		files[i] = r.Shown(member.Path)
 	}
 	d := r.fault(f, diag.Diagnostic{Code: code, Message: f.headline("`" + files[0] + "`")}, f.undecided())
 	d.Notes = append(d.Notes, f.reasons()...)
-	if code == output.CodeForeign && !f.isCutOff {
+	if code == output.CodeForeign && f.reasons() == nil {
 		d.Notes = append(d.Notes, "tailor has no record of exporting this file")
 	}
 	if len(files) > 1 {
