@@ -28,8 +28,8 @@ func (it item) mayRepeat(p directives.Place) bool {
 	return it.edit == "" && p.Appends() || alwaysAdds(it.edit)
 }
 
-// isCured reports whether a later contribution removes the repeated item, as the fragment of a cell does in which two
-// others happen to meet.
+// isCured reports whether a later contribution removes the repeated item. That is how a cell copes with two fragments
+// that each need the item for their other cells.
 func (it item) isCured(p directives.Place, later []*facts) bool {
 	removes := func(f *facts) bool { return f.displaces || f.node.Get(directives.KeyRemove) != nil }
 	return slices.ContainsFunc(later, removes) && len(directives.NewFinder(p.Value().List()).Find(it.node)) < 2

@@ -203,10 +203,10 @@ func (h *history) addByHand() {
 	isPrinted := slices.ContainsFunc(barrier.FindAllStringSubmatch(h.printed.String(), -1), func(m []string) bool {
 		return strings.HasPrefix(name+".", m[1]+".")
 	})
+	isItem := func(n *yamltree.Node) bool { return yamltree.Equal(n, item) }
 	for config, data := range export(h.T, h.dir) {
-		has := slices.ContainsFunc(data.At(listPath(name)).List(), func(n *yamltree.Node) bool { return yamltree.Equal(n, item) })
 		switch {
-		case has:
+		case slices.ContainsFunc(data.At(listPath(name)).List(), isItem):
 			h.reached++
 		case isPrinted:
 			h.hidden++

@@ -55,11 +55,12 @@ type chooser struct {
 	Choice
 
 	recorded map[string]bundle.Entry
+	hasNames bool // the user has named configs
 }
 
 // Choose returns the named configs, or without names those that were edited. The error joins diagnostics.
 func (e Export) Choose(names []render.Arg) (Choice, error) {
-	c := chooser{Export: e, recorded: exported.Manifest(e.Dir)}
+	c := chooser{Export: e, recorded: exported.Manifest(e.Dir), hasNames: len(names) > 0}
 	c.Merged, c.Examined = map[string][]byte{}, map[string]bool{}
 	if len(c.recorded) == 0 && !slices.ContainsFunc(e.Drifts, exists) {
 		c.Hint = "no configs were exported to `" + diag.Clean(e.Dir) + "`: " + exportFirst
@@ -102,7 +103,7 @@ func (c *chooser) unnamed(d output.Drift) error {
 	case output.FileDeleted, output.NoCell:
 		c.Others = append(c.Others, f.Path)
 	case output.Unrecorded:
-		if fault := c.Review.Conflict(c.Review.Of(d.Path)); fault != nil {
+		if fault := c.Review.Conflict(c.Review.Of(d.Path), false); fault != nil {
 			return fault
 		}
 		return c.named(d) // it is no YAML, which Run reports
@@ -129,7 +130,7 @@ func (c *chooser) named(d output.Drift) error {
 		c.Outdated = append(c.Outdated, f.Path)
 		return nil
 	case d.State == output.BothChanged || d.State == output.Unrecorded:
-		if fault := c.Review.Conflict(found); fault != nil && !c.Force && d.State == output.BothChanged {
+		if fault := c.Review.Conflict(found, c.hasNames); fault != nil && !c.Force && d.State == output.BothChanged {
 			return fault
 		}
 		if text := c.Review.Merged(found); !bytes.Equal(text, d.Text) {

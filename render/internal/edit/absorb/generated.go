@@ -28,6 +28,7 @@ func (n *renaming) renameGenerated(ctx context.Context) error {
 			}
 		}
 	}
+	word := prove.Word(n.old.Value)
 	inList := func(dir string) func(*yamltree.Node) *yamltree.Node {
 		covers := func(entry string, names []string) bool {
 			globs := []string{path.Join(layout.EscapeGlob(dir), entry)}
@@ -35,18 +36,21 @@ func (n *renaming) renameGenerated(ctx context.Context) error {
 		}
 		return func(root *yamltree.Node) *yamltree.Node {
 			for i, old := range slices.Backward(root.Get("generated").List()) {
-				entry := strings.ReplaceAll(old.Value, n.old.Value, n.name)
-				if entry == old.Value || !covers(entry, unlisted) {
+				forms := []string{word.ReplaceAllString(old.Value, "${1}"+n.name+"${2}"),
+					strings.ReplaceAll(old.Value, n.old.Value, n.name)}
+				k := slices.IndexFunc(forms, func(entry string) bool { return entry != old.Value && covers(entry, unlisted) })
+				if k < 0 {
 					continue
 				}
-				list, item := root.Get("generated"), yamledit.String(entry)
+				list, item, change := root.Get("generated"), yamledit.String(forms[k]), "+"+forms[k]
 				if covers(old.Value, named) {
 					list = yamledit.WithItems(list, i+1, item)
 				} else {
 					list = yamledit.With(list, yamltree.Path{}.Item(i), yamledit.InPlaceOf(old, item))
+					change = old.Value + " → " + forms[k]
 				}
 				root = yamledit.With(root, yamledit.Keys("generated"), list)
-				fmt.Fprintf(&n.out, "generated: %s → %s; change the step that makes it\n", old.Value, entry)
+				fmt.Fprintf(&n.out, "generated: %s; change the step that makes it\n", change)
 			}
 			return root
 		}
@@ -56,6 +60,9 @@ func (n *renaming) renameGenerated(ctx context.Context) error {
 		if err := e.EditDefinition(inList(e.Image.Dir)); err != nil {
 			return err
 		}
+	}
+	if n.now.w.Marker() == layout.Image {
+		return nil
 	}
 	return n.set.Edit(n.now.w.Marker(), inList("."))
 }

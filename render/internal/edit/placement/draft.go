@@ -30,7 +30,7 @@ type Draft struct {
 	files  map[string]*file
 	users  map[string][]*Cell     // of each file
 	spared func(file string) bool // such files are not edited
-	isNew  func(*Cell) bool       // see Confine
+	isNew  func(*Cell) bool       // see Confined
 	byKey  map[string]*group      // of the current round
 	err    error                  // of the first file that cannot be read or edited
 }

@@ -152,19 +152,23 @@ func positions(pieces []piece, text string) []int {
 }
 
 // neighbors returns what joins a part of a text to a longer word on its left and on its right: letters and digits, or
-// the dot in a version number.
+// the dot in a version number. A part such as `/opt/` ends its words by itself.
 func neighbors(text string, start, end int) [2]string {
-	isLetter := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
+	isAlnum := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 	isDot := func(i int) bool {
 		return i > 0 && i+1 < len(text) && text[i] == '.' && strings.Trim(text[i-1:i+2], "0123456789") == "."
 	}
-	left := text[len(strings.TrimRightFunc(text[:start], isLetter)):start]
-	right := text[end : len(text)-len(strings.TrimLeftFunc(text[end:], isLetter))]
-	if isDot(start - 1) {
+	left := text[len(strings.TrimRightFunc(text[:start], isAlnum)):start]
+	right := text[end : len(text)-len(strings.TrimLeftFunc(text[end:], isAlnum))]
+	if value := text[start:end]; isDot(start - 1) {
 		left = "."
+	} else if strings.TrimLeftFunc(value, isAlnum) == value {
+		left = ""
 	}
-	if isDot(end) {
+	if value := text[start:end]; isDot(end) {
 		right = "."
+	} else if strings.TrimRightFunc(value, isAlnum) == value {
+		right = ""
 	}
 	return [2]string{left, right}
 }

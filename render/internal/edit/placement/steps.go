@@ -59,8 +59,12 @@ func (d *Draft) Take(s Step) bool {
 	return true
 }
 
-// Confine lets edits change only the files that no cell but some new ones uses. nil lifts that limit.
-func (d *Draft) Confine(isNew func(*Cell) bool) { d.isNew = isNew }
+// Confined calls do, and meanwhile refuses edits of the files that a cell uses which is not new.
+func (d *Draft) Confined(isNew func(*Cell) bool, do func()) {
+	d.isNew = isNew
+	do()
+	d.isNew = nil
+}
 
 // isOffLimits reports whether an edit must leave a file alone.
 func (d *Draft) isOffLimits(name string) bool {

@@ -76,13 +76,18 @@ func (p *proof) noteLeftBehind() {
 	}
 }
 
+// Word matches a value as a whole word of a path. Its two groups are the characters around the word.
+func Word(value string) *regexp.Regexp {
+	return regexp.MustCompile(`(^|[^[:alnum:]])` + regexp.QuoteMeta(value) + `($|[^[:alnum:]])`)
+}
+
 // noteOldNames mentions the files with a renamed value in their path that a script, or a fragment without cells, may
 // now look for under the new name.
 func (p *proof) noteOldNames() {
 	if p.Renamed.Value == "" {
 		return
 	}
-	word := regexp.MustCompile(`(^|[^[:alnum:]])` + regexp.QuoteMeta(p.Renamed.Value) + `($|[^[:alnum:]])`)
+	word := Word(p.Renamed.Value)
 	var once bundle.InputFilter
 	var images []*render.Image
 	for i := range p.after.Configs {

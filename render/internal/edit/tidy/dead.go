@@ -38,75 +38,49 @@ func (t *tidier) near(edited []*cell) []*layer {
 
 // dropDead removes the overrides at touched paths that change no config, and the params that nothing reads any more.
 func (t *tidier) dropDead(edited []*cell) {
-	names := slices.Sorted(maps.Keys(t.touched))
-	t.dropIdleConfigs(edited, names)
+	touched := slices.Sorted(maps.Keys(t.touched))
 	for _, l := range t.near(edited) {
-		tried, isNeeded := map[*node]bool{nil: true}, t.needed(l)
-		for _, name := range names {
-			at, n := l.At, t.section(l, nil)
-			for _, step := range t.touched[name] {
-				if isMap(n) {
-					at, n = at.Key(step.Key), n.Get(step.Key)
-				}
-			}
-			if !tried[n] && !isNeeded(at, n) &&
-				(countOverrides(n) > 0 || directives.IsDirective(n) || t.repeats(l, at)) {
-				tried[n] = true
-				t.simplify(l, at)
-			}
-		}
+		t.dropOverrides(l, touched)
 	}
 	t.dropParams(edited)
 }
 
-// dropIdleConfigs removes the config of a fragment if it has a touched path, and later layers undo all that it says.
-func (t *tidier) dropIdleConfigs(edited []*cell, touched []string) {
-	for _, l := range layersOf(edited) {
-		has := func(name string) bool {
-			at := t.touched[name]
-			return at[0].Key == "config" && t.section(l, nil).At(at) != nil
+// dropOverrides removes the overrides of a layer at some touched paths that change no config.
+func (t *tidier) dropOverrides(l *layer, touched []string) {
+	tried, isNeeded := map[*node]bool{nil: true}, t.needed(l)
+	for _, name := range touched {
+		at, n := l.At, t.section(l, nil)
+		for _, step := range t.touched[name] {
+			if isMap(n) {
+				at, n = at.Key(step.Key), n.Get(step.Key)
+			}
 		}
-		isLast := func(c *cell) bool { return t.lastWith(c, "config") == l }
-		if l.Fragment != nil && slices.ContainsFunc(touched, has) && !slices.ContainsFunc(l.Cells, isLast) {
-			trees := placement.Trees{}
-			t.put(l, trees, nil, "config")
-			t.Take(placement.Step{Trees: trees, Cells: l.Cells, Says: "a fragment that no cell needs"})
+		if !tried[n] && !isNeeded(at, n) && (countOverrides(n) > 0 || directives.IsDirective(n) || t.repeats(l, at)) {
+			tried[n] = true
+			t.simplify(l, at)
 		}
 	}
 }
 
-// cleanUpAfter removes the overrides and params that only some removed cells needed.
-func (t *tidier) cleanUpAfter(removed []*render.Cell) {
-	clear(t.touched)
-	names, seen := map[string][]string{}, map[*render.Layer]bool{} // the names in their layers, by image
-	for _, c := range removed {
-		for _, l := range filter(c.Layers, func(l *render.Layer) bool { return !seen[l] }) {
-			seen[l], names[c.Image.Name] = true, append(names[c.Image.Name], namesIn(l.Config())...)
-			t.touchAll(yamledit.Keys("config"), l.Config())
-			t.touchAll(yamledit.Keys("params"), l.Node(c.Image).Get("params"))
-		}
+// dropNewOverridden calls dropOverridden for the fragments that this run has created.
+func (t *tidier) dropNewOverridden(edited []*cell) {
+	for _, l := range filter(t.near(edited), func(l *layer) bool { return t.Original(l.File) == nil }) {
+		t.dropOverridden(l)
 	}
-	left := filter(t.Cells, func(c *cell) bool {
-		_, hasLost := names[c.Cell.Image.Name]
-		return hasLost
-	})
-	for image, all := range names {
-		names[image] = slices.Compact(slices.Sorted(slices.Values(all)))
-	}
-	for _, c := range left {
-		t.spare[c] = names[c.Cell.Image.Name]
-	}
-	t.dropDead(left)
 }
 
-// touchAll touches each path that a part of a layer says something about.
-func (t *tidier) touchAll(at yamltree.Path, n *node) {
-	if n != nil && !isMap(n) {
-		t.touch(at)
+// dropOverridden removes the config of a fragment if each of its cells overrides all of it, and then those overrides.
+func (t *tidier) dropOverridden(l *layer) {
+	config, trees := t.section(l, nil, "config"), placement.Trees{}
+	if config == nil || slices.ContainsFunc(l.Cells, func(c *cell) bool { return t.lastWith(c, "config") == l }) {
 		return
 	}
-	for _, key := range n.Keys() {
-		t.touchAll(at.Key(key), n.Get(key))
+	t.put(l, trees, nil, "config")
+	if t.Take(placement.Step{Trees: trees, Cells: l.Cells, Says: "values that every cell overrides"}) {
+		t.touchAll(yamledit.Keys("config"), config)
+		for _, later := range layersOf(l.Cells) {
+			t.dropOverrides(later, slices.Sorted(maps.Keys(t.touched)))
+		}
 	}
 }
 

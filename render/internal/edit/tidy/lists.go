@@ -13,13 +13,6 @@ import (
 	"tailor/render/internal/edit/spell"
 )
 
-// Barrier is a new override that hides an inherited list, so that later edits of the list do not reach some cells.
-type Barrier struct {
-	File, Directive string
-	// Path is that of the hidden list in the config, or of the value around it.
-	Path string
-}
-
 // listEdit returns the directives that turn an inherited list into another one. It returns nil if a new item has no
 // neighbor that can serve as its anchor, or would be added to a `$default` list, which additions replace.
 func (w writer) listEdit(inherited, want *node) *node {
@@ -78,18 +71,14 @@ func eachOverride(at yamltree.Path, n *node, visit func(yamltree.Path, *node)) {
 	}
 }
 
-// hadOverride reports whether a layer overrode the value at a path of the config before this run.
-func (t *tidier) hadOverride(l *layer, at yamltree.Path) bool {
-	old := t.Original(l.File).At(l.At).Get("config").At(at)
-	return old != nil && directives.Displaces(old)
-}
-
 // editLists turns overrides of whole lists into edits of the inherited ones. An older override may be meant to keep
 // items out, so it is only rewritten if this run has changed the list, and it has all inherited items.
 func (t *tidier) editLists(edited []*cell) {
 	for _, l := range t.near(edited) {
 		eachOverride(nil, t.section(l, nil, "config"), func(at yamltree.Path, n *node) {
-			inLayer, isOld := slices.Concat(yamledit.Keys("config"), at), t.hadOverride(l, at)
+			inLayer := slices.Concat(yamledit.Keys("config"), at)
+			old := t.Original(l.File).At(l.At).At(inLayer)
+			isOld := old != nil && directives.Displaces(old)
 			list := cmp.Or(n.Get(directives.KeyReplace), directives.Body(n))
 			if list.Kind != yamltree.List || isOld && t.touched[inLayer.String()] == nil {
 				return
@@ -110,25 +99,4 @@ func (t *tidier) editLists(edited []*cell) {
 			t.Take(step)
 		})
 	}
-}
-
-// barriers returns the overrides that this run has written in the layers of some cells, and that hide a list.
-func (t *tidier) barriers(edited []*cell) (all []Barrier) {
-	for _, l := range t.near(edited) {
-		if t.Tree(l.File) == t.Original(l.File) {
-			continue
-		}
-		eachOverride(nil, t.section(l, nil, "config"), func(at yamltree.Path, n *node) {
-			hidesList := func(c *cell) bool { return hasList(t.inherited(c, l, nil).At(at)) }
-			if !t.hadOverride(l, at) && hidesList(l.Cells[0]) {
-				all = append(all, Barrier{l.File, append(n.Keys(), n.Value)[0], cmp.Or(at.String(), "config")})
-			}
-		})
-	}
-	return all
-}
-
-func hasList(value *node) (has bool) {
-	walk(value, func(n *node) { has = has || n.Kind == yamltree.List })
-	return has
 }

@@ -6,9 +6,11 @@
 //	layouts.go  keeps disk layouts whole: another value is a param, other partitions are another file
 //	variant.go  writes the fragment of a new variant at once, by say.go
 //	parts.go    lets a variant use a part that it has, and leave one that it mostly takes back
-//	lists.go    edits an inherited list in place of replacing it, and reports the overrides that still hide one
+//	lists.go    edits an inherited list instead of replacing it
+//	barriers.go reports the overrides that still hide an inherited list
 //	move.go     moves a value down that many cells take back, and one up that all have
 //	dead.go     removes overrides that do nothing
+//	removed.go  does the same after cells are removed
 //	comments.go lets the comments follow
 //
 // It looks only at the values that the edits touch (facts.go). Each step is a proposal that the draft checks by
@@ -106,7 +108,9 @@ func (t *tidier) cleanUp(ctx context.Context, edited []*cell, touched []yamltree
 		t.noteChanges(c, t.before[c][0], t.before[c][1])
 	}
 	carry := t.holdComments(t.near(edited))
-	for _, pass := range []func([]*cell){t.dropDead, t.editLists, t.leaveParts, t.moveDown, t.moveUp, t.dropDead} {
+	for _, pass := range []func([]*cell){
+		t.dropDead, t.editLists, t.leaveParts, t.moveDown, t.moveUp, t.dropNewOverridden, t.dropDead,
+	} {
 		if ctx.Err() == nil {
 			pass(edited)
 		}
@@ -121,6 +125,11 @@ func (t *tidier) noteChanges(c *cell, oldRaw, oldParams *node) {
 	t.gained[c], t.lost[c] = now.minus(old), old.minus(now)
 	for _, f := range slices.Concat(t.gained[c], t.lost[c]) {
 		t.touch(append(yamledit.Keys("config"), f.at...))
+	}
+	for _, list := range now.byPath() { // to move an item, placement may have edited the layers that others inherit
+		if at := list[0].at; list[0].isItem && !yamltree.Equal(oldRaw.At(at), raw.At(at)) {
+			t.touch(append(yamledit.Keys("config"), at...))
+		}
 	}
 	for _, name := range namesIn(oldRaw) {
 		if !slices.Contains(names, name) {

@@ -4,28 +4,28 @@ import (
 	"context"
 
 	"tailor/internal/ic"
+	"tailor/internal/items"
 	"tailor/internal/yamledit"
 	"tailor/internal/yamltree"
 	"tailor/render/internal/edit/placement"
+	"tailor/render/internal/edit/spell"
 )
 
-// addVariants gives new cells their configs, in files of their own.
+// addVariants gives new cells their configs, in files of their own wherever that is possible.
 func (t *tidier) addVariants(ctx context.Context, added []*cell, touched []yamltree.Path) error {
 	isNew := func(c *cell) bool { return t.isNew[c] }
-	defer t.Confine(nil)
 	for _, c := range added {
-		t.Confine(isNew)
 		t.before[c] = [2]*node{t.raw(c)}
-		if t.writeVariant(ctx, c) == nil {
-			continue
+		var err error
+		t.Confined(isNew, func() { err = t.writeVariant(ctx, c) })
+		if err != nil {
+			err = t.Reach(ctx) // the value of a feature, for example, must first become a `$default`
 		}
-		t.Confine(nil) // the value of a feature, for example, can only be overridden once it is a `$default`
-		if err := t.Reach(ctx); err != nil {
+		if err != nil {
 			return err
 		}
 	}
-	t.Confine(isNew)
-	t.cleanUp(ctx, added, touched)
+	t.Confined(isNew, func() { t.cleanUp(ctx, added, touched) })
 	return nil
 }
 
@@ -41,7 +41,7 @@ func (t *tidier) writeVariant(ctx context.Context, c *cell) error {
 		return err
 	}
 	own, trees := t.own(c, t.lastWith(c, "config")), placement.Trees{}
-	want := t.Written(c)
+	want := withInheritedItems(t.Written(c), t.upTo(c, own, nil))
 	if raw, filled := t.layout(c); ic.IsLayout(raw) {
 		if _, isAlike := differences(nil, filled, wantedLayout(c)); isAlike { // placement overrides single values
 			want = yamledit.With(want, yamledit.Keys(ic.LayoutKey), raw)
@@ -58,4 +58,26 @@ func (t *tidier) writeVariant(ctx context.Context, c *cell) error {
 		}
 	}
 	return t.Reach(ctx)
+}
+
+// withInheritedItems returns a wanted config in which each changed item with a name is still the inherited one.
+// Placement then merges the change onto that item, where a copy would miss later edits of it.
+func withInheritedItems(want, inherited *node) *node {
+	if inherited == nil {
+		return want
+	}
+	for _, key := range want.Keys() {
+		if key != ic.LayoutKey {
+			want = yamledit.With(want, yamledit.Keys(key), withInheritedItems(want.Get(key), inherited.Get(key)))
+		}
+	}
+	for _, m := range items.Pair(inherited.Items, want.Items) {
+		if !m.Changed {
+			continue
+		}
+		if id := spell.IDOf(inherited.Items, m.Old); id != nil && yamltree.Equal(id, spell.IDOf(want.Items, m.New)) {
+			want = yamledit.With(want, yamltree.Path{}.Item(m.New), inherited.Items[m.Old])
+		}
+	}
+	return want
 }
