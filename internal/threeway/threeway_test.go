@@ -113,7 +113,8 @@ func TestBothSidesCount(t *testing.T) {
 
 func TestDoubtOnlyKeepsTheSourcesFromWinning(t *testing.T) {
 	old, config := tree("a: 1, b: 1, c: 1, l: [x, y]"), tree("a: 2, b: 1, c: 2, l: [x, y]")
-	merged, all := threeway.Merge(config, tree("a: 1, b: 3, c: 3, l: [y, x]"), func(part threeway.Part) threeway.Agreement {
+	sources := tree("a: 1, b: 3, c: 3, l: [y, x]")
+	merged, all := threeway.Merge(config, sources, func(part threeway.Part) threeway.Agreement {
 		return threeway.Agreement{Value: part(old), Known: true, Doubt: "?"}
 	})
 	both := threeway.By(all, threeway.Both)

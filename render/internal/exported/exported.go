@@ -136,8 +136,8 @@ func since(old *yamltree.Node, doubt string) threeway.Past {
 	}
 }
 
-// pastOf returns the history of a config. The record of an absorb comes first, unless the sources have gone back to what
-// HEAD has, as after `git restore`: then a committed edit is as unabsorbed as it is in a clone.
+// pastOf returns the history of a config. The record of an absorb comes first, unless the sources have gone back to
+// what HEAD has, as after `git restore`: then a committed edit is as unabsorbed as it is in a clone.
 func (r *Review) pastOf(f *Finding) threeway.Past {
 	committed := r.history.past(f)
 	if f.absorbed == nil {

@@ -46,8 +46,8 @@ func (f *Finding) takeCellFrom(v *version) {
 	}
 }
 
-// mayBeExported reports whether it is worth searching the history for the cell of a config. Where the record has seen an
-// export, a config that tailor wrote is in the manifest or has a header.
+// mayBeExported reports whether it is worth searching the history for the cell of a config. Where the record has seen
+// an export, a config that tailor wrote is in the manifest or has a header.
 func (r *Review) mayBeExported(f *Finding) bool {
 	return f.Slug != "" || len(headerOf(f.Text)) > 0 || r.isCheck || r.record.isEmpty()
 }

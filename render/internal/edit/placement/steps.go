@@ -68,7 +68,8 @@ func (d *Draft) Confined(isNew func(*Cell) bool, do func()) {
 
 // isOffLimits reports whether an edit must leave a file alone.
 func (d *Draft) isOffLimits(name string) bool {
-	return d.spared(name) || d.isNew != nil && slices.ContainsFunc(d.users[name], func(c *Cell) bool { return !d.isNew(c) })
+	isOld := func(c *Cell) bool { return !d.isNew(c) }
+	return d.spared(name) || d.isNew != nil && slices.ContainsFunc(d.users[name], isOld)
 }
 
 // Original returns the data that a file had before the edits, or nil.

@@ -43,8 +43,9 @@ func (p *proof) checkErrors() error {
 // checkFileErrors is checkErrors for the files that configs name. checkCells has shown that no cell lost one, so a file
 // that a cell lacks is one that the user has yet to make. Only a rename must not break a valid workspace in that way.
 func (p *proof) checkFileErrors() error {
+	mustStayValid := p.NewName != "" && len(p.before.fileErrors)+len(p.before.renderErrors) == 0
 	return p.sortErrors(p.before.fileErrors, p.after.fileErrors, func(d diag.Diagnostic, isNew bool) bool {
-		return isNew && d.Cells == nil && !p.Adds || p.NewName != "" && len(p.before.fileErrors)+len(p.before.renderErrors) == 0
+		return isNew && d.Cells == nil && !p.Adds || mustStayValid
 	})
 }
 
