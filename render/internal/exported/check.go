@@ -72,10 +72,10 @@ func (r *Review) looksExported(f *Finding, wanted []bundle.Config) bool {
 	})
 }
 
-// isSlug reports whether a name ends in a format, as the default names of configs do.
+// isSlug reports whether a name has an architecture and ends in a format, as the default names of configs do.
 func isSlug(name string) bool {
-	last := strings.LastIndexByte(name, '_')
-	return last > 0 && slices.Contains(matrix.Formats, name[last+1:])
+	words := strings.Split(name, "_")
+	return slices.ContainsFunc(words, matrix.ValidArch) && slices.Contains(matrix.Formats, words[len(words)-1])
 }
 
 // couldName reports whether the `fileName` of an image would give some name, if its axes had other values.

@@ -59,8 +59,8 @@ func (p *parting) doubt(before *version) string {
 	return ""
 }
 
-// revertsSources reports whether the two sides stopped agreeing in a revert that changed sources. A value
-// that only the config lost there may have been exported from a colleague's commit.
+// revertsSources reports whether the two sides stopped agreeing in a revert that changed sources. A value that only
+// the config lost there may have been exported from a colleague's commit.
 func (p *parting) revertsSources() bool {
 	if len(p.suspects) == 0 {
 		return false

@@ -1,7 +1,6 @@
 package exported_test
 
 import (
-	"cmp"
 	"flag"
 	"fmt"
 	"maps"
@@ -69,18 +68,6 @@ type team struct {
 	// accidents has the disagreements that a revert or a missed fragment has left, while nobody has touched them since.
 	accidents map[disagreement]string
 }
-
-type disagreement struct {
-	place
-
-	config, source string
-}
-
-// The accidents that tailor must never get wrong.
-const (
-	fullRevert   = "a revert that changed sources and configs"
-	missedInFull = "a commit that missed a fragment and changed a config"
-)
 
 func newTeam(t *testing.T, seed int, counts map[string]int) *team {
 	t.Helper()
@@ -179,49 +166,6 @@ func (m *team) follow(file string, before, after facts) {
 	m.setPlain(plain)
 }
 
-func (m *team) forget(slot string) {
-	maps.DeleteFunc(m.accidents, func(d disagreement, _ string) bool { return d.slot == slot })
-}
-
-func (m *team) revert(commit string) {
-	old := m.committed()
-	m.undo("any other revert", func() { m.integrate("revert", "--no-edit", commit) })
-	if config, source := m.changesOfHead(); config && source {
-		m.noteAccidents(old, fullRevert)
-	}
-}
-
-// sides are the facts of the configs and of the sources.
-type sides struct{ config, source facts }
-
-// committed returns the facts of HEAD.
-func (m *team) committed() sides {
-	here, dir := m.git("rev-parse", "--show-toplevel"), m.clone()
-	m.t.Chdir(dir)
-	defer m.t.Chdir(here)
-	return sides{configFacts(), m.sourceFacts()}
-}
-
-// changesOfHead reports whether the last commit has changed a config, and a source.
-func (m *team) changesOfHead() (config, source bool) {
-	for name := range strings.FieldsSeq(m.git("diff-tree", "-r", "--name-only", "--no-commit-id", "HEAD")) {
-		config = config || slices.Contains(configs, name)
-		source = source || name == "image.yaml" || strings.HasPrefix(name, "by-")
-	}
-	return config, source
-}
-
-// noteAccidents notes the values on which the last commit has ended an agreement.
-func (m *team) noteAccidents(old sides, kind string) {
-	now := m.committed()
-	for _, at := range differences(now.config, now.source) {
-		isMissed := kind != missedInFull || now.source[at] != m.sourceFacts()[at]
-		if old.source != nil && now.source != nil && old.config[at] == old.source[at] && isMissed {
-			m.accidents[disagreement{at, now.config[at], now.source[at]}] = kind
-		}
-	}
-}
-
 // commit sometimes misses new fragments, as `git commit -a` does.
 func (m *team) commit() {
 	if m.rng.IntN(4) > 0 {
@@ -231,35 +175,6 @@ func (m *team) commit() {
 		return
 	}
 	m.tryGit("commit", "-qam", "work") // it fails if nothing has changed
-}
-
-// missFirstFragment absorbs a few edits, and commits without the new fragment. With two variants that can happen only
-// once, so random steps seldom do it.
-func (m *team) missFirstFragment() {
-	for range 4 {
-		m.edit(pick(m, configs))
-	}
-	m.sync()
-	m.commitWithout([]string{"by-variant/big.yaml"})
-}
-
-// commitWithout commits all but some new fragments.
-func (m *team) commitWithout(fragments []string) {
-	for _, name := range fragments {
-		for _, slot := range slots {
-			if strings.Contains(read(name), slot) {
-				m.doubts[slot] = cmp.Or(m.doubts[slot], "any other missed fragment")
-			}
-		}
-	}
-	old := m.committed()
-	m.tryGit("commit", "-qam", "work")
-	if config, _ := m.changesOfHead(); config {
-		m.noteAccidents(old, missedInFull)
-	}
-	if m.rng.IntN(2) == 0 { // the work goes on in a checkout that never had them
-		m.git("clean", "-fd")
-	}
 }
 
 // restore takes back all changes, or those of one file, which then counts as an edit.
@@ -323,9 +238,13 @@ func (m *team) conflicts() (files []string) {
 func (m *team) undo(cause string, do func()) {
 	config, source, plain := configFacts(), m.sourceFacts(), plainFacts()
 	do()
-	for _, at := range slices.Concat(
+	changed := slices.Concat(
 		differences(config, configFacts()), differences(source, m.sourceFacts()), differences(plain, plainFacts()),
-	) {
+	)
+	if source == nil { // it is not known what broken sources gave
+		changed = append(changed, differences(configFacts(), m.sourceFacts())...)
+	}
+	for _, at := range changed {
 		m.doubts[at.slot] = cause
 		m.forget(at.slot)
 	}
