@@ -59,7 +59,7 @@ func (d *Draft) Take(s Step) bool {
 	return true
 }
 
-// Confined calls do, and meanwhile refuses edits of the files that a cell uses which is not new.
+// Confined calls do. Meanwhile, edits may change only the files that no older cell uses.
 func (d *Draft) Confined(isNew func(*Cell) bool, do func()) {
 	d.isNew = isNew
 	do()

@@ -11,7 +11,7 @@ import (
 
 // cleanUpAfter removes what only some removed cells needed, because `tailor validate` would warn of it: the overrides
 // of their other fragments, a config that the remaining cells override entirely, and params that nothing uses any more.
-// It changes only the files that those cells had.
+// It removes overrides only from fragments that those cells had.
 func (t *tidier) cleanUpAfter(removed []*render.Cell) {
 	users, images := map[string][]*render.Cell{}, map[string]bool{} // by fragment and by name
 	for _, c := range removed {
@@ -38,7 +38,7 @@ func (t *tidier) cleanUpAfter(removed []*render.Cell) {
 	t.dropParams(left)
 }
 
-// touchRivals touches just the paths that the other fragments of some removed cells of a layer say something about.
+// touchRivals resets the touched paths to those at which the removed cells of a layer had another fragment.
 func (t *tidier) touchRivals(l *layer, removed []*render.Cell) {
 	clear(t.touched)
 	seen := map[string]bool{l.File: true}
