@@ -11,7 +11,7 @@ import (
 // Defines reports whether the schema names the place at a path, as opposed to allowing it among any others, and whether
 // it restricts the values there.
 func (s *Schema) Defines(path yamltree.Path) (place, values bool) {
-	parts := withCombined(nil, s.root.schema)
+	parts := withCombined(nil, s.root)
 	for _, step := range path {
 		var below []*jsonschema.Schema
 		for _, part := range parts {
