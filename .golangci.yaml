@@ -199,17 +199,17 @@ linters:
       - path: _test\.go$
         linters: [forbidigo, funlen, gosec, prealloc, noctx, cyclop, errcheck]
       # The command line, the writer and the caller of git are the edges where effects are.
-      - path: ^(internal/cli/|internal/long/|internal/revision/|render/engine/|render/internal/(build|checkwith)/|render/output/)
+      - path: ^(internal/cli/|internal/dev/long/|internal/revision/|render/engine/|render/internal/(build|checkwith)/|render/output/)
         linters: [forbidigo]
         text: "only the edges write|does not read the environment|knows no time"
       # A workspace carries the context of its run, because its exported methods cannot get another parameter.
       - linters: [contextcheck]
         text: "->(each|check|members)` should pass"
       # Programs know their process and print.
-      - path: ^(main\.go$|internal/release/|\.ci/ic/keys/)
+      - path: ^(main\.go$|internal/dev/release/|\.ci/ic/keys/)
         linters: [forbidigo]
       # A program for measurements, which writes where it is told to.
-      - path: ^internal/bench/floor/
+      - path: ^internal/dev/bench/floor/
         linters: [forbidigo, gosec]
 
 formatters:

@@ -7,7 +7,7 @@ before:
   hooks:
     - go mod verify
     # release/ gets completions, the manual and the licences of what is linked into the program.
-    - go run ./internal/release release {{ .Version }} {{ .CommitDate }}
+    - go run ./internal/dev/release release {{ .Version }} {{ .CommitDate }}
 
 builds:
   - id: tailor
@@ -21,7 +21,7 @@ builds:
       - -trimpath
       # The commit that `tailor version` prints.
       - -buildvcs=true
-    # Without its own manual pages the library for flags loads faster; internal/release makes ours.
+    # Without its own manual pages the library for flags loads faster; internal/dev/release makes ours.
     tags: [urfave_cli_no_docs]
     ldflags:
       - -s -w -X main.version={{ .Version }}

@@ -14,7 +14,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
-	"tailor/internal/long"
+	"tailor/internal/dev/long"
 )
 
 // update rewrites the expected output in scripts with what tailor prints now.

@@ -11,8 +11,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/rogpeppe/go-internal/txtar"
 
+	"tailor/internal/dev/long"
 	"tailor/internal/diag"
-	"tailor/internal/long"
 	"tailor/render"
 	"tailor/render/bundle"
 )

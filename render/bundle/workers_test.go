@@ -12,8 +12,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"tailor/internal/dev/long"
 	"tailor/internal/diag"
-	"tailor/internal/long"
 	"tailor/render"
 	"tailor/render/bundle"
 )

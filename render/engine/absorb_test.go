@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"tailor/internal/long"
+	"tailor/internal/dev/long"
 	"tailor/render/engine"
 )
 

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"tailor/internal/long"
+	"tailor/internal/dev/long"
 	"tailor/render"
 	"tailor/render/engine"
 )

@@ -10,7 +10,7 @@ import (
 	"runtime"
 	"slices"
 
-	"tailor/internal/command"
+	"tailor/internal/subprocess"
 	"tailor/internal/view"
 	"tailor/internal/work"
 	"tailor/render"
@@ -127,7 +127,7 @@ func renderingsOf(cells []diff.Cell) []render.Rendering {
 
 // browse opens a page in the browser of the user.
 func (s *run) browse(ctx context.Context, name string) {
-	cmd := command.Command{"xdg-open", name}
+	cmd := subprocess.Command{"xdg-open", name}
 	if runtime.GOOS == "darwin" {
 		cmd[0] = "open"
 	}

@@ -12,8 +12,8 @@ import (
 	"testing"
 
 	"tailor/directives"
+	"tailor/internal/dev/long"
 	"tailor/internal/diag"
-	"tailor/internal/long"
 	"tailor/internal/source"
 	"tailor/internal/yamltree"
 	"tailor/render"

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
+	"tailor/internal/dev/long"
 	"tailor/internal/diag"
-	"tailor/internal/long"
 	"tailor/internal/source"
 	"tailor/internal/yamltree"
 	"tailor/render"

@@ -11,7 +11,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"tailor/internal/long"
+	"tailor/internal/dev/long"
 	"tailor/internal/source"
 	"tailor/internal/yamltree"
 	"tailor/render"

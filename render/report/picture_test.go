@@ -14,7 +14,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"tailor/internal/long"
+	"tailor/internal/dev/long"
 )
 
 // update makes the picture that README.md and docs/how-to/report.md show.

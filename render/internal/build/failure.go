@@ -7,9 +7,9 @@ import (
 	"regexp"
 	"strings"
 
-	"tailor/internal/command"
 	"tailor/internal/diag"
 	"tailor/internal/ic"
+	"tailor/internal/subprocess"
 	"tailor/render/internal/task"
 )
 
@@ -40,7 +40,7 @@ func (b *builder) noProgram(message string) diag.Diagnostic {
 
 // failure returns the error about a build, with the end of its log. err is nil if the call succeeded without an image.
 func (b *builder) failure(r Result, err error) diag.Diagnostic {
-	log := command.Plain(b.readLog(r.Slug))
+	log := subprocess.Plain(b.readLog(r.Slug))
 	d := diag.Diagnostic{Code: codeFailed, Message: "the build of `" + r.Slug + "` failed"}
 	switch exit, hasRun := errors.AsType[*exec.ExitError](err); {
 	case err == nil:
@@ -57,6 +57,6 @@ func (b *builder) failure(r Result, err error) diag.Diagnostic {
 	default:
 		d.Message += " with " + exit.String()
 	}
-	d.Notes = []string{"the end of " + b.logFile(r.Slug) + ":\n" + command.Shorten(log)}
+	d.Notes = []string{"the end of " + b.logFile(r.Slug) + ":\n" + subprocess.Shorten(log)}
 	return d
 }

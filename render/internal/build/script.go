@@ -10,9 +10,9 @@ import (
 	"path/filepath"
 	"syscall"
 
-	"tailor/internal/command"
 	"tailor/internal/diag"
 	"tailor/internal/source"
+	"tailor/internal/subprocess"
 	"tailor/render"
 	"tailor/render/internal/commands"
 	"tailor/render/output"
@@ -44,7 +44,7 @@ func (b *builder) build(ctx context.Context, c commands.Call) error {
 		// The script stays in the foreground, where sudo can ask for a password, and Ctrl-C reaches every process.
 		cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
 	} else {
-		command.InGroup(cmd) // a CI service may signal tailor alone
+		subprocess.InGroup(cmd) // a CI service may signal tailor alone
 	}
 	if err := cmd.Run(); cmd.ProcessState == nil || !cmd.ProcessState.Success() {
 		return err

@@ -10,11 +10,11 @@ import (
 	"path/filepath"
 	"strings"
 
-	"tailor/internal/command"
 	"tailor/internal/diag"
 	"tailor/internal/ic"
 	"tailor/internal/shell"
 	"tailor/internal/source"
+	"tailor/internal/subprocess"
 	"tailor/internal/work"
 	"tailor/render"
 	"tailor/render/bundle"
@@ -26,7 +26,7 @@ import (
 const codeRefused diag.Code = "T0625"
 
 // Parse reads the command of --with. It returns nil if it is missing or wrong.
-func Parse(s *task.Run, with render.Arg) command.Command {
+func Parse(s *task.Run, with render.Arg) subprocess.Command {
 	text := with.Value
 	if text == "" {
 		return nil
@@ -38,15 +38,15 @@ func Parse(s *task.Run, with render.Arg) command.Command {
 	if isIC {
 		text += " " + ic.ValidateArgs + " {}"
 	}
-	cmd, err := command.Parse(text)
-	if bad, ok := errors.AsType[*command.ParseError](err); ok {
+	cmd, err := subprocess.Parse(text)
+	if bad, ok := errors.AsType[*subprocess.ParseError](err); ok {
 		s.Misuse(with.Part(bad.Start, bad.End), bad.Message, bad.Help)
 	}
 	return cmd
 }
 
 // NoProgram reports a command that cannot be started.
-func NoProgram(at source.Span, cmd command.Command, err error) diag.Diagnostic {
+func NoProgram(at source.Span, cmd subprocess.Command, err error) diag.Diagnostic {
 	message := "cannot run `" + cmd[0] + "`: " + diag.Cause(err)
 	if errors.Is(err, exec.ErrNotFound) {
 		message = "cannot find the program `" + cmd[0] + "`"
@@ -56,7 +56,7 @@ func NoProgram(at source.Span, cmd command.Command, err error) diag.Diagnostic {
 
 // Run writes the configs of a bundle into a temporary directory, runs the command of --with on each, and reports
 // those that it refuses. The error is that of an interrupt.
-func Run(ctx context.Context, s *task.Run, b *bundle.Bundle, cmd command.Command, at source.Span) error {
+func Run(ctx context.Context, s *task.Run, b *bundle.Bundle, cmd subprocess.Command, at source.Span) error {
 	dir, err := os.MkdirTemp("", "tailor-validate-")
 	if err != nil {
 		s.Report.Add(task.TemporaryFault(at, err))

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"tailor/internal/command"
 	"tailor/internal/diag"
 	"tailor/internal/ic"
 	"tailor/internal/source"
+	"tailor/internal/subprocess"
 	"tailor/internal/yamltree"
 	"tailor/render/bundle"
 	"tailor/render/explain"
@@ -20,7 +20,7 @@ func refusal(program string, config bundle.Config, said, end string) []diag.Diag
 	fault := func(at source.Span, text string) diag.Diagnostic {
 		message := "`" + program + "` refuses the config"
 		if text = strings.TrimSpace(text); text != "" {
-			message += ": " + command.Shorten(text)
+			message += ": " + subprocess.Shorten(text)
 		}
 		return diag.New(codeRefused, at, message, "")
 	}
@@ -30,7 +30,7 @@ func refusal(program string, config bundle.Config, said, end string) []diag.Diag
 		paths[i] = strings.TrimPrefix(line.Path(), "config")
 	}
 	var out []diag.Diagnostic
-	for _, named := range command.Lines(said, config.Path, paths) {
+	for _, named := range subprocess.Lines(said, config.Path, paths) {
 		if line := lines[named.Line-1]; !line.Span.IsZero() {
 			d := fault(line.Span, named.Text)
 			d.Labels[0].Via = line.Node.Via.Sites()
@@ -49,7 +49,7 @@ func refusal(program string, config bundle.Config, said, end string) []diag.Diag
 	}
 	prints := " nothing"
 	if said != "" {
-		prints = ":\n" + command.Shorten(said)
+		prints = ":\n" + subprocess.Shorten(said)
 	}
 	slug := config.Output.Slug
 	out[0].Notes = []string{"for " + slug + " the command ended with " + end + " and printed" + prints}

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 
-	"tailor/internal/long"
+	"tailor/internal/dev/long"
 	"tailor/internal/yamledit"
 	"tailor/internal/yamltree"
 	"tailor/render/engine"

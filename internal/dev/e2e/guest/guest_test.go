@@ -1,0 +1,164 @@
+// Package guest_test builds whole images with the real Image Customizer. That needs root and loop devices, so it runs
+// in a QEMU guest without a network. With QEMU and e2fsprogs installed, and TAILOR_IC as for package e2e:
+//
+//	sudo bash .ci/guest /tmp/guest
+//	TAILOR_LONG=1 TAILOR_GUEST=/tmp/guest go test -v ./internal/dev/e2e/guest
+package guest_test
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	"github.com/rogpeppe/go-internal/txtar"
+
+	"tailor/internal/dev/long"
+)
+
+// TestWholeImages has testdata/job.sh run the Makefile of the manual and `tailor build` several times, and reads what
+// they built.
+func TestWholeImages(t *testing.T) {
+	long.Test(t)
+	guest := os.Getenv("TAILOR_GUEST")
+	if guest == "" {
+		t.Skip("TAILOR_GUEST is not set: it must hold the directory that .ci/guest has filled")
+	}
+	t.Setenv("PATH", os.Getenv("PATH")+":/usr/sbin") // e2fsprogs
+	seen := boot(t, guest, job(t))
+
+	const core, app = "core_amd64_vhdx.vhdx", "app_amd64_cosi.cosi"
+	const disk, solo = "disk_amd64_qcow2.qcow2", "solo_amd64_raw.raw"
+	for round, want := range map[string]map[string]string{
+		"first": {
+			core: "core north hello", disk: "core north hello", app: "app north hello ONE", solo: "solo north",
+		},
+		"unchanged": {},
+		"generated": {app: "app north hello TWO"},
+		"neighbour": {core: "core north goodbye", disk: "core north goodbye", app: "app north goodbye TWO"},
+
+		"built":           {"core-1.2.3.raw": "core core=1.2.3", "app-1.2.3.raw": "app core=1.2.3 app=1.2.3"},
+		"built-again":     {},
+		"made-afterwards": {},
+	} {
+		if diff := cmp.Diff(want, built(t, filepath.Join(seen, round))); diff != "" {
+			t.Errorf("the images of round %q (-want +got):\n%s", round, diff)
+		}
+	}
+	if diff := cmp.Diff(files(t, seen+"/beside"), files(t, seen+"/neighbour/"+core)); diff != "" {
+		t.Errorf("the files of core (-built beside image.yaml +built from out/):\n%s", diff)
+	}
+}
+
+// job returns a directory with the programs, the workspace and the script for the guest.
+func job(t *testing.T) string {
+	t.Helper()
+	ic, dir := os.Getenv("TAILOR_IC"), t.TempDir()
+	if ic == "" {
+		t.Fatal("TAILOR_GUEST needs TAILOR_IC, the path of an imagecustomizer binary")
+	}
+	run(t, "go", "build", "-o", dir+"/bin/tailor", "tailor")
+	check(t, os.WriteFile(dir+"/bin/imagecustomizer", read(t, ic), 0o755))
+	check(t, os.WriteFile(dir+"/job.sh", read(t, "testdata/job.sh"), 0o644))
+	check(t, txtar.Write(txtar.Parse(read(t, "testdata/workspace.txtar")), dir+"/workspace"))
+	check(t, txtar.Write(txtar.Parse(read(t, "testdata/versioned.txtar")), dir+"/versioned"))
+
+	block := regexp.MustCompile("(?s)```makefile\n(.*?)```").FindSubmatch(read(t, "../../../../docs/how-to/build-step.md"))
+	if block == nil {
+		t.Fatal("build-step.md has no Makefile")
+	}
+	makefile := dir + "/workspace/Makefile"
+	check(t, os.WriteFile(makefile, append(block[1], read(t, makefile)...), 0o644))
+	return dir
+}
+
+// boot runs a job in the guest, which stays as it is, and returns a copy of the directory seen/ of the job.
+func boot(t *testing.T, guest, job string) string {
+	t.Helper()
+	dir := t.TempDir()
+	run(t, "mkfs.ext4", "-q", "-d", job, dir+"/disk", "2G")
+	run(t, "qemu-system-x86_64", "-nodefaults", "-nic", "none", "-display", "none", "-serial", "stdio", "-no-reboot",
+		"-accel", "tcg", "-smp", "2", "-m", "2G", "-kernel", guest+"/kernel", "-initrd", guest+"/initrd",
+		"-append", "console=ttyS0 quiet panic=-1 no_timer_check mitigations=off root=/dev/vda rw",
+		"-drive", "if=virtio,format=raw,snapshot=on,file="+guest+"/disk",
+		"-drive", "if=virtio,format=raw,cache=unsafe,file="+dir+"/disk")
+	run(t, "debugfs", "-R", "rdump /seen "+dir, dir+"/disk")
+	if _, err := os.Stat(dir + "/seen/done"); err != nil {
+		t.Fatal("job.sh did not reach its end")
+	}
+	return dir + "/seen"
+}
+
+// built returns, for each image of a round, the words in those files that the workspace writes.
+func built(t *testing.T, round string) map[string]string {
+	t.Helper()
+	images, err := os.ReadDir(round)
+	check(t, err)
+	all := map[string]string{}
+	for _, image := range images {
+		var words []string
+		for _, name := range []string{"etc/hostname", "opt/site", "opt/greeting", "opt/program"} {
+			text, _ := os.ReadFile(filepath.Join(round, image.Name(), name)) // a missing file has no words
+			words = append(words, strings.Fields(string(text))...)
+		}
+		all[image.Name()] = strings.Join(words, " ")
+	}
+	return all
+}
+
+// files describes all that an image has, but for the two files in which Image Customizer records its run.
+func files(t *testing.T, dir string) map[string]string {
+	t.Helper()
+	all := map[string]string{}
+	check(t, filepath.Walk(dir, func(name string, info fs.FileInfo, err error) error {
+		check(t, err)
+		content, _ := os.Readlink(name)
+		if info.Mode().IsRegular() {
+			content = fmt.Sprintf("%x", sha256.Sum256(read(t, name)))
+		}
+		all[strings.TrimPrefix(name, dir)] = info.Mode().String() + " " + content
+		return nil
+	}))
+	delete(all, "/etc/image-customizer-release")
+	delete(all, "/usr/share/image-customizer/history.json")
+	return all
+}
+
+// run logs what a program prints. It ends the program before the time of the test is up, so that no guest stays.
+func run(t *testing.T, program string, args ...string) {
+	t.Helper()
+	ctx := t.Context()
+	if deadline, ok := t.Deadline(); ok {
+		var stop context.CancelFunc
+		ctx, stop = context.WithDeadline(ctx, deadline.Add(-10*time.Second))
+		defer stop()
+	}
+	cmd := exec.CommandContext(ctx, program, args...)
+	cmd.Stdout, cmd.Stderr = t.Output(), t.Output()
+	if err := cmd.Run(); err != nil {
+		t.Fatalf("%s: %v", program, errors.Join(err, ctx.Err()))
+	}
+}
+
+func read(t *testing.T, name string) []byte {
+	t.Helper()
+	data, err := os.ReadFile(name)
+	check(t, err)
+	return data
+}
+
+func check(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}

@@ -1,0 +1,92 @@
+package subprocess
+
+import (
+	"errors"
+	"strings"
+
+	"mvdan.cc/sh/v3/syntax"
+
+	"tailor/internal/shell"
+)
+
+// ParseError is a syntax error in a command, or syntax that only a shell understands.
+type ParseError struct {
+	// Start and End are the byte offsets of the error.
+	Start, End    int
+	Message, Help string
+}
+
+// Error returns the message.
+func (e *ParseError) Error() string { return e.Message }
+
+// Parse splits a command into words as a shell does, with quotes and backslashes. Pipes, variables and other syntax of
+// shells are errors. Without a `{}`, the file becomes the last argument. The error is a *[ParseError].
+func Parse(text string) (c Command, _ error) {
+	plain, read := strings.ReplaceAll(text, "#", "_"), 0 // it starts no comment here
+	for word, err := range syntax.NewParser().WordsSeq(strings.NewReader(plain)) {
+		if err != nil {
+			bad, _ := errors.AsType[syntax.ParseError](err)
+			return nil, refuse(text, shell.Offset(bad.Pos))
+		}
+		start, end := shell.Span(word)
+		if at := strings.IndexByte(strings.ReplaceAll(text[read:start], "\\\n", "  "), '\n'); at >= 0 {
+			return nil, refuse(text, read+at)
+		}
+		value, err := unquote(text, word.Parts, false)
+		if err != nil {
+			return nil, err
+		}
+		c, read = append(c, value), end
+	}
+	if len(c) == 0 {
+		help := "write a program and its arguments, such as `yamllint {}`"
+		return nil, &ParseError{0, len(text), "the command is empty", help}
+	}
+	if !strings.Contains(text, "{}") {
+		c = append(c, "{}")
+	}
+	return c, nil
+}
+
+// unquote returns the value of some parts of a word in a text.
+func unquote(text string, parts []syntax.WordPart, inQuotes bool) (string, error) {
+	var b strings.Builder
+	for _, part := range parts {
+		start, end := shell.Span(part)
+		switch _, isLiteral := part.(*syntax.Lit); {
+		case isLiteral:
+			b.WriteString(unescape(text[start:end], inQuotes))
+		case text[start] == '\'':
+			b.WriteString(text[start+1 : end-1])
+		case text[start] == '"':
+			inside, err := unquote(text, part.(*syntax.DblQuoted).Parts, true)
+			if err != nil {
+				return "", err
+			}
+			b.WriteString(inside)
+		default:
+			return "", refuse(text, start)
+		}
+	}
+	return b.String(), nil
+}
+
+func unescape(text string, inQuotes bool) string {
+	pairs := []string{"\\\n", "", `\\`, `\`, `\`, ""}
+	if inQuotes {
+		pairs = append(pairs[:4], `\$`, "$", "\\`", "`", `\"`, `"`)
+	}
+	return strings.NewReplacer(pairs...).Replace(text)
+}
+
+// refuse makes the error about the character at an offset.
+func refuse(text string, at int) *ParseError {
+	at = min(at, len(text)-1)
+	if quote := text[at : at+1]; quote == `"` || quote == `'` {
+		return &ParseError{at, at + 1, "the quote `" + quote + "` is not closed", "close it, or write a `\\` before it"}
+	}
+	return &ParseError{
+		at, at + 1, "this needs a shell, but the command runs without one",
+		"quote it to use it as text, or run a shell: `sh -c '...' sh {}`, where the config is `$1`",
+	}
+}
