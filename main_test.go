@@ -53,7 +53,7 @@ func scripts(workers string) testscript.Params {
 		RequireExplicitExec: true,
 		RequireUniqueNames:  true,
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
-			"exits": exits, "begin": begin, "soon": soon, "end": end,
+			"exits": exits, "gitinit": gitinit, "begin": begin, "soon": soon, "end": end,
 		},
 		Setup: func(env *testscript.Env) error {
 			env.Values[backgroundKey{}] = &background{}
@@ -61,6 +61,7 @@ func scripts(workers string) testscript.Params {
 			env.Setenv("SCHEMAS", mustAbs("docs/schema"))
 			env.Setenv("GOMAXPROCS", workers)
 			env.Setenv("GORACE", os.Getenv("GORACE"))
+			isolateGit(env)
 			return nil
 		},
 	}
@@ -82,6 +83,38 @@ func exits(ts *testscript.TestScript, neg bool, args []string) {
 	}
 	if got != args[0] {
 		ts.Fatalf("%s exits %s, want %s\n%s", args[1], got, args[0], ts.ReadFile("stderr"))
+	}
+}
+
+// gitinit is the script command `gitinit [-no-commit] [DIR]`: it makes a repository on the branch main in a directory,
+// by default the current one, and commits all files that git does not ignore. With -no-commit they stay untracked.
+func gitinit(ts *testscript.TestScript, neg bool, args []string) {
+	steps := [][]string{{"init", "-q", "-b", "main"}, {"add", "--all"}, {"commit", "-q", "-m", "first"}}
+	if len(args) > 0 && args[0] == "-no-commit" {
+		steps, args = steps[:1], args[1:]
+	}
+	if neg || len(args) > 1 {
+		ts.Fatalf("usage: gitinit [-no-commit] [DIR]")
+	}
+	dir := "."
+	if len(args) == 1 {
+		dir = args[0]
+	}
+	for _, step := range steps {
+		if err := ts.Exec("git", append([]string{"-C", dir}, step...)...); err != nil {
+			ts.Fatalf("git %s: %v", step[0], err)
+		}
+	}
+}
+
+// isolateGit gives git an identity, and hides the config of the machine and any repository around the script.
+func isolateGit(env *testscript.Env) {
+	env.Setenv("GIT_CONFIG_GLOBAL", os.DevNull)
+	env.Setenv("GIT_CONFIG_NOSYSTEM", "1")
+	env.Setenv("GIT_CEILING_DIRECTORIES", filepath.Dir(env.WorkDir)) // $WORK itself may be a repository
+	for _, role := range []string{"AUTHOR", "COMMITTER"} {
+		env.Setenv("GIT_"+role+"_NAME", "test")
+		env.Setenv("GIT_"+role+"_EMAIL", "test@example.com")
 	}
 }
 
@@ -117,7 +150,7 @@ func begin(ts *testscript.TestScript, neg bool, args []string) {
 	cmd := exec.Command(inPath(ts, args[1]), args[2:]...)
 	cmd.Dir, cmd.Stdout, cmd.Stderr = ts.MkAbs("."), log, log
 	cmd.Env = os.Environ()
-	for _, name := range []string{"PATH", "TMPDIR"} {
+	for _, name := range []string{"PATH", "TMPDIR", "GIT_CONFIG_GLOBAL", "GIT_CONFIG_NOSYSTEM"} {
 		cmd.Env = append(cmd.Env, name+"="+ts.Getenv(name))
 	}
 	ts.Check(cmd.Start())
