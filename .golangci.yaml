@@ -159,9 +159,9 @@ linters:
             - { pkg: github.com/otiai10/copy, desc: "only changeset stages new sources" }
         output:
           list-mode: lax
-          files: ["!**/render/output/**", "!$test"]
+          files: ["!**/render/output/**", "!**/internal/dirlock/**", "!$test"]
           deny:
-            - { pkg: github.com/gofrs/flock, desc: "only render/output locks" }
+            - { pkg: github.com/gofrs/flock, desc: "only render/output and internal/dirlock lock" }
         textdiff:
           list-mode: lax
           files: ["!**/internal/textdiff/**", "!$test"]

@@ -142,3 +142,12 @@ func (w Word) Part(start, end int) Span {
 	}
 	return w.Span.File.Span(w.Span.Start+at+start, w.Span.Start+at+end)
 }
+
+// Values returns the texts of words.
+func Values(words []Word) []string {
+	values := make([]string, len(words))
+	for i, word := range words {
+		values[i] = word.Value
+	}
+	return values
+}

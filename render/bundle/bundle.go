@@ -15,12 +15,9 @@
 package bundle
 
 import (
-	"cmp"
 	"crypto/sha256"
 	"io/fs"
 	"path/filepath"
-	"runtime"
-	"slices"
 
 	"tailor/internal/diag"
 	"tailor/internal/packed"
@@ -157,38 +154,6 @@ type Asset struct {
 	lfs     string      // the hash of the real content, if the file is a pointer of Git LFS
 	ignored bool        // by git, see [Options]
 	needed  bool        // it is an error if it cannot be read
-}
-
-// Collect renders a plan, finds the assets of its configs, and makes their digests. report gets the problems with
-// files; nil stands for that of the workspace. After an error in either, do not write the bundle. The returned error
-// says that the root of the bundle cannot be read, or that the context of the workspace has ended. Close the bundle
-// after use.
-func Collect(w *render.Workspace, plan *render.Plan, report *diag.Report, o Options) (*Bundle, error) {
-	report = cmp.Or(report, w.Report())
-	b, prefix, err := open(w)
-	if err != nil {
-		return nil, err
-	}
-	f := newFinder(w, b, prefix, o, plan)
-	b.Configs = make([]Config, plan.Count())
-	spaces := make([]space, runtime.GOMAXPROCS(0))
-	plan.Stream(func(worker, at int, r render.Rendering) { b.Configs[at] = f.config(r, &spaces[worker]) })
-	if report.Errors() == 0 && w.Context().Err() == nil {
-		b.Configs = slices.DeleteFunc(b.Configs, func(c Config) bool { return c.Cell == nil }) // they have errors
-		if o.Conversions || o.WithParents {
-			for _, r := range plan.Conversions() {
-				b.Configs = append(b.Configs, *f.extraConfig(r))
-			}
-		}
-		f.findInputs()
-		f.findParents(plan).finish()
-		report.Merge(f.report)
-	}
-	if err := w.Context().Err(); err != nil {
-		b.Close()
-		return nil, err
-	}
-	return b, nil
 }
 
 // open opens the root of the bundle. prefix is the path of the workspace in it.

@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strconv"
 
+	"tailor/internal/layout"
 	"tailor/render"
 )
 
@@ -57,7 +58,7 @@ func ParseManifest(text []byte) (*Manifest, error) {
 func ReadManifest(from io.ReaderAt, keep func(*Entry) bool) (*Manifest, error) {
 	decoder := func() *json.Decoder { return decoderOf(io.NewSectionReader(from, 0, math.MaxInt64)) }
 	m := &Manifest{}
-	if m.decode(decoder(), keep) && m.Version <= ManifestVersion && (m.Command == "render" || m.Command == "export") {
+	if m.decode(decoder(), keep) && m.Version <= ManifestVersion && layout.Owner(m.Command).IsValid() {
 		return m, nil
 	}
 	later := &VersionError{m.Version}
@@ -153,7 +154,7 @@ func StreamManifest(to io.Writer, command string, files, created iter.Seq[[]byte
 		fmt.Fprint(b, "\n],\n")
 	}
 	fmt.Fprint(b, "\"files\": [")
-	writeEntries(b, files, command == "export")
+	writeEntries(b, files, layout.Owner(command).IsCommitted())
 	fmt.Fprint(b, "\n]\n}\n")
 	return b.Flush()
 }

@@ -11,13 +11,14 @@ import (
 	"strings"
 
 	"tailor/internal/diag"
+	"tailor/internal/layout"
 	"tailor/internal/shell"
 	"tailor/internal/source"
 	"tailor/render"
 	"tailor/render/internal/edit/absorb"
 	"tailor/render/internal/edit/changeset"
 	"tailor/render/internal/exported"
-	"tailor/render/internal/task"
+	"tailor/render/internal/load"
 	"tailor/render/output"
 )
 
@@ -37,48 +38,64 @@ type AbsorbOptions struct {
 // data, and no other config changes. It looks at all cells, whatever the options select.
 func Absorb(ctx context.Context, o Options, a AbsorbOptions) (*Summary, Diagnostics) {
 	o.Names, o.Cells, o.Select = nil, nil, nil
-	return edit(ctx, o, func(ctx context.Context, s *editing) error {
-		return s.inSources(ctx, a.DryRun, func() error { return absorbing{s, a}.absorb(ctx) })
-	})
+	r := newRun(ctx, o)
+	return r.finishEdit(r.absorb(a))
 }
 
-// absorbing is a run of [Absorb].
-type absorbing struct {
-	*editing
-	AbsorbOptions
-}
-
-func (s absorbing) absorb(ctx context.Context) error {
-	if s.Force && len(s.Files) == 0 {
-		s.Misuse(s.Origin, "`--force` needs the configs that are to win", "write `tailor absorb --force FILE`")
-		return nil
+// absorb has the steps of [Absorb].
+func (r *run) absorb(o AbsorbOptions) error {
+	if o.Force && len(o.Files) == 0 {
+		r.usageError(r.Origin, "`--force` needs the configs that are to win", "write `tailor absorb --force FILE`")
 	}
-	return s.withExport(ctx, nil, func(w *render.Workspace, want output.Want) error {
-		review := s.newReview(ctx, w, exportOptions(w, s.OutputDir), want)
-		defer review.Close()
-		want.Review = review.Judge
-		changes, faults, err := output.CompareContext(ctx, want)
-		if err != nil || !s.OK(faults...) {
-			return err
-		}
-		return s.take(ctx, absorb.Export{
-			Workspace: w, Dir: want.Dir, Drifts: changes.Drifts(), Review: review, Force: s.Force,
-		})
-	})
-}
-
-// take absorbs the chosen configs of an export.
-func (s absorbing) take(ctx context.Context, export absorb.Export) error {
-	choice, err := export.Choose(s.Files)
-	if err := errors.Join(err, s.set.Rely(export.Workspace)); err != nil {
+	if err := r.beginEdit(o.DryRun); err != nil {
 		return err
 	}
-	result, err := absorb.Run(ctx, s.set, choice.Files, export.FromRoot)
+	export, err := r.judgeExport(o)
 	if err != nil {
 		return err
 	}
+	choice, err := export.Choose(o.Files)
+	if err := errors.Join(err, r.sources.Rely(export.Workspace)); err != nil {
+		return err
+	}
+	result, err := absorb.Run(r.ctx, r.sources, choice.Files, export.FromRoot)
+	if err != nil {
+		return err
+	}
+	addUnchanged(export, &choice, result)
+	if _, err := r.renderExport(o, result); err != nil {
+		return err
+	}
+	if r.report.Add(savedMeanwhile(choice.Files)...); r.failed() {
+		return errReported
+	}
+	r.suggestForRemaining(o, choice)
+	if err := r.writeSources(o, result); err != nil || len(r.want.Configs)+len(result.Gone) == 0 {
+		return err
+	}
+	return r.writeConfigs(o, choice)
+}
+
+// judgeExport renders the sources as they are, and finds out who has changed each exported config.
+func (r *run) judgeExport(o AbsorbOptions) (export absorb.Export, _ error) {
+	w, err := r.renderExport(o, nil)
+	if err != nil {
+		return export, err
+	}
+	r.startReview(w, exportOptions(w, o.OutputDir), exported.ForAbsorb)
+	r.findChanges(false)
+	r.report.Add(r.objections...)
+	if err := r.stopIfFailed(); err != nil {
+		return export, err
+	}
+	return absorb.Export{Workspace: w, Dir: r.want.Dir, Drifts: r.changes.Drifts(), Review: r.review, Force: o.Force}, nil
+}
+
+// addUnchanged adds what the manifest must learn although this run has not absorbed it: the configs that agree with
+// their sources, which a killed run may have absorbed, and the deleted ones whose cells are gone already.
+func addUnchanged(export absorb.Export, choice *absorb.Choice, result *absorb.Result) {
 	for _, d := range export.Drifts {
-		if d.State == output.InSync { // a killed run may have absorbed it
+		if d.State == output.InSync {
 			result.Slugs[d.Slug] = true
 			choice.Files = append(choice.Files, absorb.File{Path: filepath.Join(export.Dir, d.Path), Text: d.Text})
 		}
@@ -86,53 +103,41 @@ func (s absorbing) take(ctx context.Context, export absorb.Export) error {
 	for _, slug := range choice.Forgotten {
 		result.Gone[slug] = true
 	}
-	return s.withExport(ctx, result, func(_ *render.Workspace, want output.Want) error {
-		if !s.OK(savedMeanwhile(choice.Files)...) {
-			return nil
-		}
-		s.suggest(choice)
-		if err := s.writeSources(ctx, export, result); err != nil || len(want.Configs)+len(result.Gone) == 0 {
-			return err
-		}
-		return s.writeConfigs(ctx, export.Review, choice, want)
-	})
 }
 
-// withExport renders an export of the sources in the set, and calls do unless there are errors. With a result
-// it takes only the configs that have the data of their sources.
-func (s absorbing) withExport(
-	ctx context.Context, result *absorb.Result, do func(*render.Workspace, output.Want) error,
-) error {
-	w, err := s.set.Open(ctx, nil)
+// renderExport renders the export of r.sources, with the pending changes, and sets r.want. If absorbed is not nil, it
+// renders only the configs of that result, to be recorded in the manifest.
+func (r *run) renderExport(o AbsorbOptions, absorbed *absorb.Result) (*render.Workspace, error) {
+	w, err := r.sources.Open(r.ctx, nil)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	defer w.Close()
-	plan, o := w.Plan(render.Selection{}), exportOptions(w, s.OutputDir)
-	s.addSkipped(plan)
-	s.keepExported(w, plan)
-	want := output.Want{
-		Dir: o.OutputDir, Command: "export", Full: true, Spared: plan.Skipped, Hidden: task.HiddenIn(ctx, w),
+	r.atEnd(w.Close)
+	plan, options := w.Plan(render.Selection{}), exportOptions(w, o.OutputDir)
+	addSkipped(plan, o.Files)
+	r.keepExported(plan)
+	r.want = output.Want{
+		Dir: options.OutputDir, Command: string(layout.Export),
+		Full: true, Spared: plan.Skipped, Hidden: load.HiddenIn(r.ctx, w),
 	}
-	if result != nil {
-		plan.Keep(func(slug string) bool { return result.Slugs[slug] })
-		want.Accept, want.Record = true, true
-		want.Spared = func(slug string) bool { return !result.Gone[slug] }
+	if absorbed != nil {
+		plan.Keep(func(slug string) bool { return absorbed.Slugs[slug] })
+		r.want.Record, r.want.Spared = true, func(slug string) bool { return !absorbed.Gone[slug] }
 	}
-	if want.Bundle, err = task.Collect(w, plan, o); want.Bundle == nil {
+	if r.want.Bundle, err = load.Bundle(plan, options); r.want.Bundle == nil {
 		for _, d := range w.Report().All() {
-			s.Report.Add(s.set.OnDisk(d))
+			r.report.Add(r.sources.OnDisk(d))
 		}
-		return err
+		return nil, cmp.Or(err, errReported)
 	}
-	defer want.Close()
-	return do(w, want)
+	r.atEnd(r.want.Close)
+	return w, nil
 }
 
-// addSkipped adds the skipped cells whose configs are named to a plan, as an export does with those that it names.
-func (s absorbing) addSkipped(plan *render.Plan) {
+// addSkipped adds to a plan the skipped cells whose configs are among files, as an export does for named cells.
+func addSkipped(plan *render.Plan, files []render.Arg) {
 	isNamed := map[string]bool{}
-	for _, arg := range s.Files {
+	for _, arg := range files {
 		isNamed[filepath.Base(arg.Value)] = true
 	}
 	isWanted := func(o render.Output) bool { return isNamed[o.File] && plan.Skipped(o.Slug) }
@@ -163,61 +168,60 @@ func savedMeanwhile(files []absorb.File) (faults []diag.Diagnostic) {
 	return faults
 }
 
-// writeSources writes the sources. Where git can have misled it, or with Force, it first keeps a copy of each that
-// loses a line which no commit has.
-func (s absorbing) writeSources(ctx context.Context, export absorb.Export, result *absorb.Result) error {
+// writeSources writes the sources. If git may have misled the verdict, or with Force, it first keeps a backup of each
+// file that loses a line which no commit has.
+func (r *run) writeSources(o AbsorbOptions, result *absorb.Result) error {
 	var text strings.Builder
 	text.WriteString(cmp.Or(result.Text, "nothing to absorb\n"))
-	if s.DryRun && result.Text != "" {
-		text.WriteString("\n" + s.set.Diff())
+	if o.DryRun && result.Text != "" {
+		text.WriteString("\n" + r.sources.Diff())
 	}
-	for _, c := range s.set.Changes() {
-		file := s.set.Absolute(c.Path)
-		if !s.DryRun && (s.Force || export.Review.InGit()) && export.Review.Loses(file, c.Before, c.After) {
-			if err := output.KeepCopy(export.Dir, file); err != nil {
+	for _, c := range r.sources.Changes() {
+		file := r.sources.Absolute(c.Path)
+		if !o.DryRun && (o.Force || r.review.InGit()) && r.review.Loses(file, c.Before, c.After) {
+			if err := output.KeepCopy(r.want.Dir, file); err != nil {
 				return err
 			}
-			text.WriteString(exported.CopyRemark(export.Dir, s.Shown(c.Path), c.Before) + "\n")
+			text.WriteString(exported.CopyRemark(r.want.Dir, r.sources.Shown(c.Path), c.Before) + "\n")
 		}
 	}
-	return s.commit(ctx, s.DryRun, text.String())
+	return r.commit(o.DryRun, text.String())
 }
 
-// writeConfigs gives the absorbed configs what their sources have changed, and records that they agree.
-func (s absorbing) writeConfigs(ctx context.Context, review *exported.Review, c absorb.Choice, want output.Want) error {
-	want.Review = review.Absorbed(c.Merged)
-	if s.DryRun {
-		_, _, _ = output.CompareContext(ctx, want) // only for the remarks
+// writeConfigs gives the absorbed configs the changes of their sources, and records that both sides agree.
+func (r *run) writeConfigs(o AbsorbOptions, c absorb.Choice) error {
+	r.review.SourcesWritten(c.Merged)
+	if o.DryRun {
+		r.findChanges(false) // only for the remarks
 	} else {
-		changes, err := s.write(ctx, want)
-		if changes == nil {
+		if err := runSteps(r.compareForWriting, r.applyChanges); err != nil {
 			return err
 		}
-		review.Remember(want, changes, c.Examined)
+		r.review.Remember(r.want, r.changes, c.Examined)
 	}
-	if remarks := review.Remarks(s.DryRun); len(remarks) > 0 {
-		s.out.WriteString("\nfrom the sources:\n" + strings.Join(remarks, "\n") + "\n")
+	if remarks := r.review.Remarks(o.DryRun); len(remarks) > 0 {
+		r.summary.Text += "\nfrom the sources:\n" + strings.Join(remarks, "\n") + "\n"
 	}
 	return nil
 }
 
-// suggest names the commands for the configs that were not taken.
-func (s absorbing) suggest(c absorb.Choice) {
+// suggestForRemaining suggests commands for the configs that differ and were not absorbed.
+func (r *run) suggestForRemaining(o AbsorbOptions, c absorb.Choice) {
 	command := func(words ...string) string {
-		if s.OutputDir != "" {
-			words = append(words, "-o", s.OutputDir)
+		if o.OutputDir != "" {
+			words = append(words, "-o", o.OutputDir)
 		}
 		return "tailor " + shell.Join(words)
 	}
-	if s.summary.Hint = c.Hint; len(c.Others) > 0 {
-		s.next([]string{command(append([]string{"absorb"}, c.Others...)...),
+	if r.summary.Hint = c.Hint; len(c.Others) > 0 {
+		r.suggestNext([]string{command(append([]string{"absorb"}, c.Others...)...),
 			"add the cells of new configs, remove those of deleted ones"})
 	}
 	if len(c.Outdated) > 0 {
-		s.next([]string{command("export"), "brings " + diag.Count(len(c.Outdated), "config") + " up to date"})
+		r.suggestNext([]string{command("export"), "brings " + diag.Count(len(c.Outdated), "config") + " up to date"})
 	}
-	if len(c.Outdated) > 0 && len(s.Files) > 0 {
-		s.next([]string{command(append([]string{"absorb", "--force"}, c.Outdated...)...),
+	if len(c.Outdated) > 0 && len(o.Files) > 0 {
+		r.suggestNext([]string{command(append([]string{"absorb", "--force"}, c.Outdated...)...),
 			"takes back the change of the sources instead"})
 	}
 }

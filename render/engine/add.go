@@ -9,17 +9,22 @@ import (
 
 // Add adds to the workspace. kind is `image`, `axis` or `fragment`, and words are the other arguments of `tailor add`.
 func Add(ctx context.Context, o Options, kind render.Arg, words []render.Arg) (*Summary, Diagnostics) {
-	return edit(ctx, o, func(ctx context.Context, s *editing) error {
-		return s.inSources(ctx, false, func() error {
-			text, next, err := add.Run(ctx, s.Run, s.set, kind, words)
-			if err != nil || !s.OK() {
-				return err
-			}
-			if err := s.commit(ctx, false, text); err != nil {
-				return err
-			}
-			s.next(next...)
-			return nil
-		})
-	})
+	r := newRun(ctx, o)
+	return r.finishEdit(r.add(kind, words))
+}
+
+// add has the steps of [Add].
+func (r *run) add(kind render.Arg, words []render.Arg) error {
+	if err := r.beginEdit(false); err != nil {
+		return err
+	}
+	text, next, err := add.Run(r.ctx, r.sources, kind, words, &r.report)
+	if err != nil || r.failed() {
+		return err
+	}
+	if err := r.commit(false, text); err != nil {
+		return err
+	}
+	r.suggestNext(next...)
+	return nil
 }

@@ -8,10 +8,11 @@ import (
 	"unicode"
 
 	"tailor/internal/diag"
+	"tailor/internal/source"
 	"tailor/render"
 	"tailor/render/bundle"
 	"tailor/render/internal/commands"
-	"tailor/render/internal/task"
+	"tailor/render/internal/load"
 )
 
 // CommandOptions are the options of [Commands]. Paths start at the current directory.
@@ -41,37 +42,44 @@ type Call = commands.Call
 // Commands returns the call of Image Customizer for each selected cell. Without c.Configs, the calls read the output
 // directory of the workspace.
 func Commands(ctx context.Context, o Options, c CommandOptions) (*CallList, Diagnostics) {
-	return call(ctx, o, func(ctx context.Context, s *run) (*CallList, error) {
-		if c.Format == "make" || c.Format == "ninja" {
-			c.Program = strings.ReplaceAll(c.Program, "\\\n", "") // as a shell joins the lines
-		}
-		s.checkPrintable(c)
-		return withPlan(ctx, s, func(w *render.Workspace, plan *render.Plan) (*CallList, error) {
-			c.Configs = cmp.Or(c.Configs, task.OutputDir(w))
-			planner := commands.New(w, plan, commands.Options(c))
-			b, err := task.Collect(w, plan, bundle.Options{
-				OutputDir: c.Configs, NoAssets: true, Trees: true, Conversions: true, ForBuild: true, Brief: true,
-				WithParents: s.Selection().Partial,
-			})
-			if b == nil {
-				return nil, err
-			}
-			defer b.Close()
-			return planner.List(b, &s.Report), nil
-		})
-	})
+	r := newRun(ctx, o)
+	calls, err := r.commands(c)
+	return finish(r, calls, err)
 }
 
-// checkPrintable reports options that the format cannot hold.
-func (s *run) checkPrintable(c CommandOptions) {
+// commands has the steps of [Commands].
+func (r *run) commands(c CommandOptions) (*CallList, error) {
+	if c.Format == "make" || c.Format == "ninja" {
+		c.Program = strings.ReplaceAll(c.Program, "\\\n", "") // as a shell joins the lines
+	}
+	r.checkPrintable(c)
+	r.checkShard()
+	if err := runSteps(r.open, r.planCells); err != nil {
+		return nil, err
+	}
+	c.Configs = cmp.Or(c.Configs, load.OutputDir(r.workspace))
+	planner := commands.New(r.workspace, r.plan, commands.Options(c))
+	b, err := load.Bundle(r.plan, bundle.Options{
+		OutputDir: c.Configs, NoAssets: true, Trees: true, Conversions: true, ForBuild: true, Brief: true,
+		WithParents: r.Selection().Partial,
+	})
+	if b == nil {
+		return nil, err
+	}
+	defer b.Close()
+	return planner.List(b, &r.report), nil
+}
+
+// checkPrintable reports an unknown format, and options with characters that the format cannot print.
+func (r *run) checkPrintable(c CommandOptions) {
 	if formats := []string{"sh", "json", "make", "ninja"}; c.Format != "" && !slices.Contains(formats, c.Format) {
-		s.Misuse(s.Origin, "`Format` cannot be `"+c.Format+"`", "write "+diag.Either(formats))
+		r.usageError(r.Origin, "`Format` cannot be `"+c.Format+"`", "write "+diag.Either(formats))
 	}
 	oneLine := c.Format == "make" || c.Format == "ninja"
 	isBad := func(r rune) bool { return unicode.IsControl(r) && r != '\t' && (r != '\n' || oneLine) }
-	for _, text := range append(task.Texts(c.Extra), c.Configs, c.Images, strings.TrimSpace(c.Program)) {
+	for _, text := range append(source.Values(c.Extra), c.Configs, c.Images, strings.TrimSpace(c.Program)) {
 		if strings.ContainsFunc(text, isBad) {
-			s.Misuse(s.Origin.File.Find(text), "the argument has a line break or another control character",
+			r.usageError(r.Origin.File.Find(text), "the argument has a line break or another control character",
 				"write it on one line")
 		}
 	}

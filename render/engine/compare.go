@@ -21,25 +21,38 @@ type CompareOptions struct {
 	Public bool
 }
 
-// sides returns the two workspaces.
-func (c CompareOptions) sides() compare.Options { return compare.Options{From: c.From, To: c.To} }
+// startComparison sets r.comparison, which renders other revisions and directories with the selection of the run.
+func (r *run) startComparison() *compare.Comparison {
+	r.comparison = &compare.Comparison{Options: compare.Options{
+		Workspace: r.Workspace, Set: r.Set, Selection: r.Selection(), Origin: r.Origin,
+		Report: &r.report, Printer: &r.printer,
+	}}
+	return r.comparison
+}
 
 // Diff says how the selected cells differ between two workspaces. If the selection is two slugs and nothing else, it
 // compares these.
 func Diff(ctx context.Context, o Options, c CompareOptions) (*diff.Result, Diagnostics) {
-	return call(ctx, o, func(ctx context.Context, s *run) (*diff.Result, error) {
-		result, err := s.sides.Diff(ctx, c.sides())
-		if c.Public && result != nil && !result.None() {
-			s.sides.WarnOfIgnored(ctx, "this diff")
-			if !s.OK() {
-				return nil, nil
-			}
+	r := newRun(ctx, o)
+	result, err := r.diff(c)
+	return finish(r, result, err)
+}
+
+// diff has the steps of [Diff].
+func (r *run) diff(c CompareOptions) (*diff.Result, error) {
+	result, err := r.startComparison().Diff(r.ctx, compare.Range{From: c.From, To: c.To})
+	if result == nil {
+		return nil, err
+	}
+	if c.Public && !result.None() {
+		if r.comparison.WarnOfIgnored(r.ctx, "this diff"); r.failed() {
+			return nil, errReported
 		}
-		if now := s.sides.WorkingTree(); result != nil && now != nil {
-			s.noteEdits(ctx, now.Plan.Workspace(), len(now.Cells), func(i int) *bundle.Config { return &now.Cells[i].Config })
-		}
-		return result, err
-	})
+	}
+	if now := r.comparison.WorkingTree(); now != nil {
+		r.noteEdits(now.Plan.Workspace(), len(now.Cells), func(i int) *bundle.Config { return &now.Cells[i].Config })
+	}
+	return result, err
 }
 
 // Effect is the result of [Affected].
@@ -52,8 +65,7 @@ type Effect struct {
 
 // Affected says which images must be built again. [Options.Names] may also have files in place of revisions.
 func Affected(ctx context.Context, o Options, c CompareOptions) (*Effect, Diagnostics) {
-	return call(ctx, o, func(ctx context.Context, s *run) (*Effect, error) {
-		effect, err := s.sides.Affected(ctx, c.sides())
-		return (*Effect)(effect), err
-	})
+	r := newRun(ctx, o)
+	effect, err := r.startComparison().Affected(r.ctx, compare.Range{From: c.From, To: c.To})
+	return finish(r, (*Effect)(effect), err)
 }

@@ -13,38 +13,33 @@ import (
 	"tailor/render/output"
 )
 
-// checkDepfile checks --depfile and --stamp.
-func (s delivery) checkDepfile() {
-	depfile, stamp := s.Depfile, s.Stamp
+// checkDepfile reports wrong values of --depfile and --stamp.
+func (r *run) checkDepfile() {
+	depfile, stamp := r.renderOptions.Depfile, r.renderOptions.Stamp
 	if depfile.Value != "" && stamp.Value == "" {
-		s.Misuse(depfile.Span, "`--depfile` needs `--stamp`", "add `--stamp FILE`, the target of the dependency file")
+		r.usageError(depfile.Span, "`--depfile` needs `--stamp`", "add `--stamp FILE`, the target of the dependency file")
 	} else if stamp.Value != "" {
 		if d := output.CheckDepfile(depfile.Value, stamp.Value); d != nil {
-			s.Report.Add(*d)
+			r.report.Add(*d)
 		}
 	}
 }
 
-// depend writes the dependency file and touches the stamp. The dependencies are all files that were read and all
-// directories that were searched, except those that each run changes: the output, and directories without an image.
-func (s delivery) depend(r *Rendered, in inputs) error {
-	depfile, stamp := s.Depfile.Value, s.Stamp.Value
-	if stamp == "" {
+// writeDepfile writes the files of --depfile and --stamp, unless the command failed or was only a trial.
+func (r *run) writeDepfile() error {
+	o := r.renderOptions
+	depfile, stamp := o.Depfile.Value, o.Stamp.Value
+	if stamp == "" || o.Mode == DryRun || o.Mode == InMemory || r.rendered.Differs || r.failed() {
 		return nil
 	}
 	written := []string{
-		relpath.FromHere(r.Dir), relpath.FromHere(filepath.Dir(stamp)), relpath.FromHere(filepath.Dir(depfile)),
+		relpath.FromHere(r.want.Dir), relpath.FromHere(filepath.Dir(stamp)), relpath.FromHere(filepath.Dir(depfile)),
 	}
-	dirs := slices.DeleteFunc(in.emptyDirs, func(dir string) bool {
-		return slices.Contains(written, dir)
-	})
-	dirs = slices.Concat(dirs, in.sourceDirs, in.assetDirs)
-	dirs = slices.DeleteFunc(dirs, func(dir string) bool { return !r.overlaps && relpath.IsWithin(dir, written[0]) })
-	inputs := slices.Compact(slices.Sorted(slices.Values(slices.Concat(in.files, dirs))))
+	prerequisites := r.prerequisites(written)
 	if depfile != "" {
-		unspelt, err := output.Depfile(depfile, stamp, inputs)
-		for _, name := range unspelt {
-			s.Report.Add(diag.Warn(render.CodeUnspelt, source.NewOutputPath(depfile).Whole(),
+		linked, err := output.Depfile(depfile, stamp, prerequisites)
+		for _, name := range linked {
+			r.report.Add(diag.Warn(render.CodeUnspelt, source.NewOutputPath(depfile).Whole(),
 				"make and ninja cannot read the name `"+name+"`, so they watch a link to it beside the stamp",
 				"keep the link with the stamp; `warnings: { T0813: off }` in tailor.yaml silences this"))
 		}
@@ -52,13 +47,28 @@ func (s delivery) depend(r *Rendered, in inputs) error {
 			return err
 		}
 	}
-	// An input that changed during the run may have been read before the change. The stamp must then be older.
-	var at time.Time
-	for _, name := range inputs {
-		own := r.overlaps || slices.ContainsFunc(written, func(own string) bool { return relpath.IsWithin(own, name) })
-		if info, err := os.Stat(name); err == nil && info.ModTime().After(s.start) && (!own || !info.IsDir()) {
-			at = s.start
+	return output.Touch(stamp, r.stampTime(prerequisites, written))
+}
+
+// prerequisites returns all files that were read and all directories that were searched, sorted. It leaves out those
+// that each run changes: the output directory, which is written[0], and the others in written unless they have an image.
+func (r *run) prerequisites(written []string) []string {
+	in := inputsOf(r.workspace, r.bundle, relpath.FromHere)
+	dirs := slices.DeleteFunc(in.emptyDirs, func(dir string) bool { return slices.Contains(written, dir) })
+	dirs = slices.DeleteFunc(slices.Concat(dirs, in.sourceDirs, in.assetDirs), func(dir string) bool {
+		return !r.bundle.Overlaps && relpath.IsWithin(dir, written[0])
+	})
+	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(in.files, dirs))))
+}
+
+// stampTime returns the time for the stamp, or the zero time for now. A prerequisite that changed during the run may
+// have been read before the change, so the stamp must then be older. written are the directories that the run changed.
+func (r *run) stampTime(prerequisites, written []string) time.Time {
+	for _, name := range prerequisites {
+		isOwn := r.bundle.Overlaps || slices.ContainsFunc(written, func(dir string) bool { return relpath.IsWithin(dir, name) })
+		if info, err := os.Stat(name); err == nil && info.ModTime().After(r.start) && (!isOwn || !info.IsDir()) {
+			return r.start
 		}
 	}
-	return output.Touch(stamp, at)
+	return time.Time{}
 }

@@ -1,12 +1,13 @@
 package engine
 
 import (
-	"context"
 	"strings"
 
 	"tailor/internal/diag"
+	"tailor/internal/source"
 	"tailor/render"
 	"tailor/render/internal/edit/changeset"
+	"tailor/render/internal/load"
 )
 
 // Summary says what a call did to the sources of a workspace, in words for people.
@@ -27,67 +28,52 @@ type FileChanges struct{ Created, Changed, Deleted []string }
 // Suggestion is a command line, and what it is good for.
 type Suggestion struct{ Command, Purpose string }
 
-// editing is a run that changes the sources of a workspace.
-type editing struct {
-	*run
-
-	set     *changeset.Set   // within withSources
-	out     *strings.Builder // for the text of the summary
-	summary Summary
-}
-
-// edit wraps [call] for the functions that change sources.
-func edit(ctx context.Context, o Options, do func(context.Context, *editing) error) (*Summary, Diagnostics) {
-	return call(ctx, o, func(ctx context.Context, s *run) (*Summary, error) {
-		e := &editing{run: s, out: &strings.Builder{}}
-		s.refuseSet()
-		if !s.OK() {
-			return &e.summary, nil
-		}
-		err := do(ctx, e)
-		e.summary.Text = e.out.String()
-		return &e.summary, err
-	})
-}
-
-// withSources calls do with an empty set of changes, while no other command changes the sources.
-func (s *editing) withSources(ctx context.Context, place render.Place, dryRun bool, do func() error) error {
-	s.set = changeset.New(place)
-	if s.set.Shown = s.Shown; !dryRun {
-		release, err := s.set.Begin(ctx, s.Notify)
-		if err != nil {
-			return err
-		}
-		defer release()
-	} else if !s.OK(s.set.Unfinished()...) {
-		return nil
+// refuseSet reports --set in a command that writes files which people commit.
+func (r *run) refuseSet() {
+	for _, arg := range r.Set {
+		r.usageError(arg.Span, "this command does not take `--set`: committed files must depend on the repository alone",
+			"change the param under `params:`, or give `--set` to `tailor render` or `tailor build`")
 	}
-	faults, err := diag.Split(do())
-	for _, d := range faults {
-		s.Report.Add(s.set.OnDisk(d))
+}
+
+// beginEdit is beginEditAt for the workspace of the options.
+func (r *run) beginEdit(dryRun bool) error {
+	if r.refuseSet(); r.failed() {
+		return errReported
+	}
+	place, err := load.FindAround(r.Workspace, &r.printer)
+	if err != nil {
+		return err
+	}
+	return r.beginEditAt(place, dryRun)
+}
+
+// beginEditAt sets r.sources to an empty set of changes to a workspace. Except in a dry run, it locks the workspace
+// against other edits until the run ends.
+func (r *run) beginEditAt(place render.Place, dryRun bool) error {
+	r.sources = changeset.New(place)
+	r.sources.Shown = func(name string) string { return r.printer.Path(source.NewPath(name)) }
+	if dryRun {
+		r.report.Add(r.sources.Unfinished()...)
+		return r.stopIfFailed()
+	}
+	unlock, err := r.sources.Begin(r.ctx, r.Notify)
+	if err == nil {
+		r.atEnd(unlock)
 	}
 	return err
 }
 
-// inSources is withSources for the workspace of the run.
-func (s *editing) inSources(ctx context.Context, dryRun bool, do func() error) error {
-	place, err := s.Find()
-	if err != nil {
-		return err
-	}
-	return s.withSources(ctx, place, dryRun, do)
-}
-
-// commit writes the changes, except in a dry run, and puts them into the summary with a text.
-func (s *editing) commit(ctx context.Context, dryRun bool, text string) error {
+// commit writes r.sources, except in a dry run. It adds text and the changed files to the summary.
+func (r *run) commit(dryRun bool, text string) error {
 	if !dryRun {
-		if err := s.set.Commit(ctx); err != nil {
+		if err := r.sources.Commit(r.ctx); err != nil {
 			return err
 		}
 	}
-	s.out.WriteString(text)
-	for _, c := range s.set.Changes() {
-		switch files := &s.summary.Files; {
+	r.summary.Text += text
+	for _, c := range r.sources.Changes() {
+		switch files := &r.summary.Files; {
 		case c.Before == nil:
 			files.Created = append(files.Created, c.Path)
 		case c.After == nil:
@@ -99,9 +85,22 @@ func (s *editing) commit(ctx context.Context, dryRun bool, text string) error {
 	return nil
 }
 
-// next suggests commands, each with its purpose.
-func (s *editing) next(steps ...[]string) {
-	for _, n := range steps {
-		s.summary.Next = append(s.summary.Next, Suggestion{strings.TrimSpace(n[0] + " " + s.workspaceFlag()), n[1]})
+// suggestNext adds commands to the summary. Each suggestion is a command line and its purpose.
+func (r *run) suggestNext(suggestions ...[]string) {
+	for _, s := range suggestions {
+		r.summary.Next = append(r.summary.Next, Suggestion{strings.TrimSpace(s[0] + " " + r.workspaceFlag()), s[1]})
 	}
+}
+
+// finishEdit is [finish] for a command that changes sources. err may join several diagnostics. They are made to quote
+// the files on the disk, not the texts that were never written.
+func (r *run) finishEdit(err error) (*Summary, Diagnostics) {
+	if r.sources != nil {
+		var faults []diag.Diagnostic
+		faults, err = diag.Split(err)
+		for _, d := range faults {
+			r.report.Add(r.sources.OnDisk(d))
+		}
+	}
+	return finish(r, new(r.summary), err)
 }

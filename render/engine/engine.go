@@ -10,26 +10,24 @@
 // After an error the result may be nil. When the context ends, a function returns soon, and each file is whole: the old
 // one or the new one. Relative paths start at the current directory. Several calls may run at once.
 //
+// To read the code, start with [Render], which lists its steps. steps.go has them in their order, and run.go the state
+// that they share.
+//
 // docs/how-to/library.md has examples, and docs/reference/cli.md describes the flags that the options stand for.
 package engine
 
 import (
-	"context"
-	"errors"
-	"time"
-
 	"tailor/internal/diag"
 	"tailor/internal/source"
 	"tailor/internal/work"
 	"tailor/render"
-	"tailor/render/internal/compare"
-	"tailor/render/internal/task"
+	"tailor/render/internal/problem"
 )
 
 // Codes of all commands; docs/errors.md has an example of each.
 const (
 	// CodeUsage is a wrong option, or a wrong command line.
-	CodeUsage = task.CodeUsage
+	CodeUsage = problem.CodeUsage
 	// CodeOutput is a result that cannot be printed.
 	CodeOutput diag.Code = "T0705"
 )
@@ -73,46 +71,4 @@ func Words(texts ...string) []render.Arg {
 		words[i] = Word(text)
 	}
 	return words
-}
-
-// run is the state of one call.
-type run struct {
-	*task.Run
-
-	sides compare.Run
-	// onlyArch, if set, is the architecture of the cells that a build takes by default.
-	onlyArch string
-	start    time.Time // minus 10 ms, because the modification times of files come from a coarser clock
-}
-
-// refuseSet reports overrides in a call that writes files which people commit.
-func (s *run) refuseSet() {
-	for _, arg := range s.Set {
-		s.Misuse(arg.Span, "this command does not take `--set`: committed files must depend on the repository alone",
-			"change the param under `params:`, or give `--set` to `tailor render` or `tailor build`")
-	}
-}
-
-// call calls do with a new run. The error of do is that of the context, or becomes a diagnostic.
-func call[T any](ctx context.Context, o Options, do func(context.Context, *run) (T, error)) (T, Diagnostics) {
-	t := &task.Run{Options: task.Options(o), Report: diag.Report{Strict: o.Strict}}
-	s := &run{Run: t, sides: compare.Run{Run: t}, start: time.Now().Add(-10 * time.Millisecond)}
-	if s.Origin.IsZero() {
-		s.Origin = Word("tailor").Span
-	}
-	if s.Notify == nil {
-		s.Notify = func(string) {}
-	}
-	result, err := do(work.Watch(ctx, o.Progress), s)
-	ofSides := s.sides.Close()
-	if ctx.Err() != nil && (err != nil || !s.OK()) { // the errors may only follow from the interrupt
-		var none T
-		return none, Diagnostics{ended: ctx.Err()}
-	}
-	if d, ok := errors.AsType[*diag.Diagnostic](err); ok {
-		s.Report.Add(*d)
-	} else if err != nil {
-		s.Report.Add(diag.Diagnostic{Code: CodeOutput, Message: "cannot write the result: " + diag.Cause(err)})
-	}
-	return result, Diagnostics{parts: append([]diag.Part{{Printer: s.Printer, List: s.Report.All()}}, ofSides...)}
 }

@@ -11,6 +11,7 @@ import (
 	"tailor/internal/yamltree"
 	"tailor/render"
 	"tailor/render/explain"
+	"tailor/render/internal/load"
 )
 
 // codeNoPath is a path that no selected config has.
@@ -42,64 +43,70 @@ func (e *Explanation) Story(r render.Rendering) *explain.Story { return e.Printe
 
 // Explain finds the layers of the selected cells, and where a value comes from.
 func Explain(ctx context.Context, o Options, x ExplainOptions) (*Explanation, Diagnostics) {
-	return call(ctx, o, func(ctx context.Context, s *run) (*Explanation, error) {
-		return inWorkspace(ctx, s, func(w *render.Workspace) (*Explanation, error) {
-			e := &Explanation{Path: x.Path, Printer: explain.Printer{Path: s.Printer.Path}}
-			if e.Path.Value == "" {
-				e.Path = s.takePath(w)
-			}
-			plan, err := s.plan(ctx, w)
-			if plan == nil {
-				return nil, err
-			}
-			e.Cells = plan.Cells
-			if e.Path.Value != "" || x.Configs {
-				e.Renderings = plan.Render()
-			}
-			if e.Path.Value == "" && s.OK() {
-				e.Printer.Parents = s.Parents(ctx)
-			}
-			work.Begin(ctx, "explaining")
-			if s.OK() && e.Path.Value != "" {
-				s.findPath(ctx, e)
-			}
-			if ctx.Err() != nil || !s.OK() {
-				return nil, ctx.Err()
-			}
-			return e, nil
-		})
-	})
+	r := newRun(ctx, o)
+	e, err := r.explain(x)
+	return finish(r, e, err)
 }
 
-// takePath takes the last name for a path if it is neither an image nor a slug. If it is the only name, it must also
-// look like a path: it could be a misspelled image.
-func (s *run) takePath(w *render.Workspace) (path render.Arg) {
-	last := len(s.Names) - 1
-	if last < 0 || w.ImageOf(s.Names[last].Value) != nil {
+// explain has the steps of [Explain].
+func (r *run) explain(x ExplainOptions) (*Explanation, error) {
+	if err := r.open(); err != nil {
+		return nil, err
+	}
+	e := &Explanation{Path: x.Path, Printer: explain.Printer{Path: r.printer.Path}}
+	if e.Path.Value == "" {
+		e.Path = r.takePathArgument()
+	}
+	if err := r.planCells(); err != nil {
+		return nil, err
+	}
+	e.Cells = r.plan.Cells
+	hasPath := e.Path.Value != ""
+	if hasPath || x.Configs {
+		e.Renderings = r.plan.Render()
+	}
+	switch {
+	case r.failed():
+	case hasPath:
+		work.Begin(r.ctx, "explaining")
+		r.resolvePath(e)
+	default:
+		e.Printer.Parents = load.Parents(r.plan)
+		work.Begin(r.ctx, "explaining")
+	}
+	if err := r.stopIfFailed(); err != nil {
+		return nil, err
+	}
+	return e, nil
+}
+
+// takePathArgument removes the last name from the selection and returns it, if it is neither an image nor a slug. If it
+// is the only name, it must also look like a path: it could be a misspelled image.
+func (r *run) takePathArgument() (path render.Arg) {
+	last := len(r.Names) - 1
+	if last < 0 || r.workspace.ImageOf(r.Names[last].Value) != nil {
 		return path
 	}
-	if last > 0 || strings.ContainsAny(s.Names[last].Value, ".[") {
-		path, s.Names = s.Names[last], s.Names[:last]
+	if last > 0 || strings.ContainsAny(r.Names[last].Value, ".[") {
+		path, r.Names = r.Names[last], r.Names[:last]
 	}
 	return path
 }
 
-// findPath reads the path, which may start with `config.`, as in messages. If no config has it, findPath reports that
-// and suggests another one.
-func (s *run) findPath(ctx context.Context, e *Explanation) {
+// resolvePath parses e.Path into e.Steps. It may start with `config.`, as in messages. If no config has the path,
+// resolvePath reports that and suggests another one.
+func (r *run) resolvePath(e *Explanation) {
 	steps, err := yamltree.ParsePath(e.Path.Value)
 	if bad, ok := errors.AsType[*yamltree.PathError](err); ok {
-		s.Misuse(e.Path.Part(bad.Start, bad.End), bad.Message, bad.Help)
+		r.usageError(e.Path.Part(bad.Start, bad.End), bad.Message, bad.Help)
 		return
 	}
 	steps = steps.InConfig()
 	e.Steps = steps
-	has := func(r render.Rendering) bool {
-		return ctx.Err() != nil || e.Story(r) != nil
-	}
+	has := func(c render.Rendering) bool { return r.ctx.Err() != nil || e.Story(c) != nil }
 	if !slices.ContainsFunc(e.Renderings, has) {
 		full := append(yamltree.Path{}.Key("config"), steps...)
-		s.Report.Add(diag.New(codeNoPath, e.Path.Span,
+		r.report.Add(diag.New(codeNoPath, e.Path.Span,
 			"no selected config has a value at `"+full.String()+"`", explain.Near(e.Renderings, steps)))
 	}
 }

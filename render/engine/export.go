@@ -11,124 +11,155 @@ import (
 	"sync"
 
 	"tailor/internal/diag"
+	"tailor/internal/layout"
 	"tailor/internal/revision"
+	"tailor/internal/source"
 	"tailor/render"
 	"tailor/render/bundle"
 	"tailor/render/internal/exported"
-	"tailor/render/internal/task"
+	"tailor/render/internal/load"
 	"tailor/render/output"
 )
 
-// export is bring for configs that people edit.
-func (s delivery) export(ctx context.Context, review *exported.Review, want output.Want, r *Rendered) error {
-	defer review.Close()
-	if want.Review = review.Export(s.Force); s.Mode == Check {
-		want.Review = review.Check(want.Configs)
-	}
-	if err := s.bring(ctx, want, r); err != nil || r.Changes == nil {
-		return err
-	}
-	if s.Mode == Check {
-		if err := s.findDrifts(ctx, review, r); err != nil {
-			return err
-		}
-		for _, file := range review.Broken() {
-			s.Notify("note: " + file + " has a merge conflict that is not resolved")
-		}
-	}
-	for _, remark := range review.Remarks(s.Mode != Write) {
-		s.Notify(remark)
-	}
-	if s.Mode == Write {
-		review.Remember(want, r.Changes, nil)
+// Export is [Render] for configs that are committed: it writes them without other files, by default each beside its
+// image.yaml.
+func Export(ctx context.Context, o Options, options RenderOptions) (*Rendered, Diagnostics) {
+	r := newRun(ctx, o)
+	r.refuseSet()
+	r.setRenderOptions(options)
+	err := runSteps(
+		r.open,
+		r.planCells,
+		r.useExportDir, // the destination: committed configs; compare then looks for manual edits
+		r.merge,
+		r.check,
+		r.findFiles,
+		r.compare,
+		r.write,
+
+		r.reportDrifts,
+		r.recordExport,
+		r.writeDepfile,
+	)
+	return finish(r, r.rendered, err)
+}
+
+// useExportDir makes the directory of the export the destination, and drops the images that are not exported.
+func (r *run) useExportDir() error {
+	r.keepExported(r.plan)
+	r.report.Add(load.IgnoredIncludes(r.ctx, r.plan, "the exported configs")...)
+	o := exportOptions(r.workspace, r.renderOptions.OutputDir)
+	o.Trees, o.Brief = !r.renderOptions.Brief, r.renderOptions.Brief
+	r.setOutputDir(layout.Export, o)
+	if r.renderOptions.Mode == Check {
+		r.startReview(r.workspace, o, exported.ForCheck)
+	} else {
+		r.startReview(r.workspace, o, exported.ForExport)
 	}
 	return nil
 }
 
-// noteEdits mentions the edits of exported configs that the sources of n configs do not have.
-func (s *run) noteEdits(ctx context.Context, w *render.Workspace, n int, config func(int) *bundle.Config) {
-	if len(s.Set) > 0 { // the configs differ from the exported ones anyway
+// exportOptions returns where the configs of an export go. dir is "" for the directory that the workspace names.
+func exportOptions(w *render.Workspace, dir string) bundle.Options {
+	beside := dir+w.Settings.ExportDir == ""
+	dir = cmp.Or(dir, load.FromRoot(w, w.Settings.ExportDir))
+	return bundle.Options{OutputDir: dir, Flat: !beside, Beside: beside, Brief: true}
+}
+
+// keepExported removes the images that `export.images` does not list from a plan.
+func (r *run) keepExported(plan *render.Plan) {
+	w := plan.Workspace()
+	if w.Settings.ExportImages == nil {
+		return
+	}
+	names := source.Values(w.Settings.ExportImages)
+	for _, arg := range r.Names {
+		if img := w.ImageOf(arg.Value); img != nil && !slices.Contains(names, img.Name) {
+			r.usageError(arg.Span, "`"+img.Name+"` is not exported",
+				"add it to `export.images` in tailor.yaml, which has "+diag.List(names))
+		}
+	}
+	plan.Restrict(names, r.Selection())
+}
+
+// startReview sets r.review, which judges the exported configs of r.want whenever they are compared.
+func (r *run) startReview(w *render.Workspace, o bundle.Options, purpose exported.Purpose) {
+	r.review = exported.New(r.ctx, w, o, purpose)
+	r.atEnd(r.review.Close)
+	r.review.Skipped = r.want.Spared
+	if r.Workspace.Value != "" {
+		r.review.Flags = []string{"--manifest", r.Workspace.Value}
+	}
+}
+
+// reportDrifts completes `export --check` with the reason why each config differs. A config that no cell makes is a
+// difference if it was left over from an export, and a warning otherwise.
+func (r *run) reportDrifts() error {
+	if r.renderOptions.Mode != Check {
+		return nil
+	}
+	result, review := r.rendered, r.review
+	ignored := sync.OnceValue(func() map[string]bool {
+		all, _ := revision.IgnoredBelow(r.ctx, result.Dir) // at worst there is a warning too many
+		return all
+	})
+	result.Drifts = slices.DeleteFunc(result.Changes.Drifts(), func(d output.Drift) bool {
+		return d.State == output.InSync || review.IsSkipped(d) || d.State == output.NoCell && ignored()[d.Path]
+	})
+	diffs := bufio.NewWriter(cmp.Or(r.renderOptions.Diffs, io.Discard))
+	for _, left := range review.Leftovers() {
+		i := slices.IndexFunc(result.Drifts, func(d output.Drift) bool { return d.Path == left.Path })
+		if i < 0 { // the manifest or the history knows it, so it is printed already
+			result.Drifts = append(result.Drifts, left)
+			continue
+		}
+		result.Drifts[i], result.Differs = left, true
+		fmt.Fprintf(diffs, "%-9s  %s\n", output.Stale, diag.Clean(filepath.Join(result.Dir, left.Path)))
+	}
+	for _, d := range result.Drifts {
+		if d.State == output.NoCell && d.Question == "" {
+			r.report.Add(review.NoCell(d.Path))
+		}
+	}
+	if err := diffs.Flush(); err != nil {
+		return err
+	}
+	for _, file := range review.Broken() {
+		r.Notify("note: " + file + " has a merge conflict that is not resolved")
+	}
+	return nil
+}
+
+// recordExport prints which values change in hand-written configs. After a write it also updates the record, from which
+// the next command tells who changed what.
+func (r *run) recordExport() error {
+	wrote := r.renderOptions.Mode == Write
+	for _, remark := range r.review.Remarks(!wrote) {
+		r.Notify(remark)
+	}
+	if wrote {
+		r.review.Remember(r.want, r.changes, nil)
+	}
+	return nil
+}
+
+// noteUnabsorbedEdits mentions the exported configs with a manual edit that the rendered ones lack.
+func (r *run) noteUnabsorbedEdits() error {
+	configs := r.bundle.Configs
+	r.noteEdits(r.workspace, len(configs), func(i int) *bundle.Config { return &configs[i] })
+	return nil
+}
+
+// noteEdits is noteUnabsorbedEdits for n configs of w, which config returns by their index.
+func (r *run) noteEdits(w *render.Workspace, n int, config func(int) *bundle.Config) {
+	if len(r.Set) > 0 { // the configs differ from the exported ones anyway
 		return
 	}
 	configs := func(yield func(*bundle.Config) bool) {
 		for i := 0; i < n && yield(config(i)); i++ {
 		}
 	}
-	if note := exported.Unabsorbed(ctx, w, exportOptions(w, ""), configs); note != "" {
-		s.Notify(note)
+	if note := exported.Unabsorbed(r.ctx, w, exportOptions(w, ""), configs); note != "" {
+		r.Notify(note)
 	}
-}
-
-// newReview returns the review of an export whose messages suggest commands for this workspace.
-func (s *run) newReview(ctx context.Context, w *render.Workspace, o bundle.Options, want output.Want) *exported.Review {
-	review := exported.New(ctx, w, o)
-	review.Skipped = want.Spared
-	if s.Workspace.Value != "" {
-		review.Flags = []string{"--manifest", s.Workspace.Value}
-	}
-	return review
-}
-
-// findDrifts finds out why exported configs differ. A config beside them that no cell makes is a difference if it was
-// left over from an export, and a warning otherwise.
-func (s delivery) findDrifts(ctx context.Context, review *exported.Review, r *Rendered) error {
-	ignored := sync.OnceValue(func() map[string]bool {
-		all, _ := revision.IgnoredBelow(ctx, r.Dir) // at worst there is a warning too many
-		return all
-	})
-	r.Drifts = slices.DeleteFunc(r.Changes.Drifts(), func(d output.Drift) bool {
-		return d.State == output.InSync || review.IsSkipped(d) || d.State == output.NoCell && ignored()[d.Path]
-	})
-	diffs := bufio.NewWriter(cmp.Or(s.Diffs, io.Discard))
-	for _, left := range review.Leftovers() {
-		i := slices.IndexFunc(r.Drifts, func(d output.Drift) bool { return d.Path == left.Path })
-		if i < 0 { // the manifest or the history knows it, so it is printed already
-			r.Drifts = append(r.Drifts, left)
-			continue
-		}
-		r.Drifts[i], r.Differs = left, true
-		fmt.Fprintf(diffs, "%-9s  %s\n", output.Stale, diag.Clean(filepath.Join(r.Dir, left.Path)))
-	}
-	for _, d := range r.Drifts {
-		if d.State == output.NoCell && d.Question == "" {
-			s.Report.Add(review.NoCell(d.Path))
-		}
-	}
-	return diffs.Flush()
-}
-
-// Export is [Render] for configs that are committed: it writes them without other files, by default each beside its
-// image.yaml.
-func Export(ctx context.Context, o Options, r RenderOptions) (*Rendered, Diagnostics) {
-	return call(ctx, o, func(ctx context.Context, s *run) (*Rendered, error) {
-		s.refuseSet()
-		d := s.newDelivery("export", r)
-		return withPlan(ctx, s, func(w *render.Workspace, plan *render.Plan) (*Rendered, error) {
-			s.keepExported(w, plan)
-			s.Report.Add(task.IgnoredIncludes(ctx, plan, "the exported configs")...)
-			return d.deliver(ctx, w, plan, exportOptions(w, r.OutputDir))
-		})
-	})
-}
-
-// exportOptions returns where the configs of an export go. dir is "" for the place that the workspace says.
-func exportOptions(w *render.Workspace, dir string) bundle.Options {
-	beside := dir+w.Settings.ExportDir == ""
-	dir = cmp.Or(dir, task.FromRoot(w, w.Settings.ExportDir))
-	return bundle.Options{OutputDir: dir, Flat: !beside, Beside: beside, Brief: true}
-}
-
-// keepExported leaves only the cells of `export.images` in a plan.
-func (s *run) keepExported(w *render.Workspace, plan *render.Plan) {
-	if w.Settings.ExportImages == nil {
-		return
-	}
-	names := task.Texts(w.Settings.ExportImages)
-	for _, arg := range s.Names {
-		if img := w.ImageOf(arg.Value); img != nil && !slices.Contains(names, img.Name) {
-			s.Misuse(arg.Span, "`"+img.Name+"` is not exported",
-				"add it to `export.images` in tailor.yaml, which has "+diag.List(names))
-		}
-	}
-	plan.Restrict(names, s.Selection())
 }

@@ -5,12 +5,13 @@ import (
 	"errors"
 	"os"
 
+	"tailor/internal/layout"
 	"tailor/internal/relpath"
 	"tailor/internal/yamltree"
 	"tailor/render"
 	"tailor/render/internal/edit/adopt"
 	"tailor/render/internal/exported"
-	"tailor/render/internal/task"
+	"tailor/render/internal/load"
 	"tailor/render/output"
 )
 
@@ -31,90 +32,91 @@ type ImportOptions struct {
 // Import makes an image of the configs of each directory. It writes nothing unless each config comes out with the same
 // data. The paths decide which workspace gets them, not [Options.Workspace].
 func Import(ctx context.Context, o Options, im ImportOptions) (*Summary, Diagnostics) {
-	return edit(ctx, o, func(ctx context.Context, s *editing) error { return s.importConfigs(ctx, im) })
+	r := newRun(ctx, o)
+	return r.finishEdit(r.importConfigs(im))
 }
 
-func (s *editing) importConfigs(ctx context.Context, o ImportOptions) error {
+// importConfigs has the steps of [Import].
+func (r *run) importConfigs(o ImportOptions) error {
+	r.refuseSet()
 	if len(o.Paths) == 0 {
-		s.Misuse(s.Origin, "there is nothing to import", "name the configs")
+		r.usageError(r.Origin, "there is nothing to import", "name the configs")
 	}
-	anyOrder := s.anyOrder(o.IgnoreOrder)
-	if !s.OK() {
-		return nil
+	anyOrder := r.parseIgnoreOrder(o.IgnoreOrder)
+	if r.failed() {
+		return errReported
 	}
 	cwd, _ := os.Getwd()
 	place := adopt.Root(o.Paths)
-	s.Printer.Prefix, s.Printer.Dir = relpath.FromHere(place.Dir), relpath.Local(place.Dir, cwd)
-	return s.withSources(ctx, place, o.DryRun, func() error {
-		return s.adopt(ctx, o.DryRun, &adopt.Import{
-			Paths: o.Paths, Name: o.Image, FileName: o.FileName, AnyOrder: anyOrder, IgnoreOrder: o.IgnoreOrder,
-			Place: place, Set: s.set, Report: &s.Report,
-		})
-	})
-}
-
-func (s *editing) adopt(ctx context.Context, dryRun bool, im *adopt.Import) error {
-	if err := im.Plan(ctx); err != nil || !s.OK() {
+	r.printer.Prefix, r.printer.Dir = relpath.FromHere(place.Dir), relpath.Local(place.Dir, cwd)
+	if err := r.beginEditAt(place, o.DryRun); err != nil {
+		return err
+	}
+	im := &adopt.Import{
+		Paths: o.Paths, Name: o.Image, FileName: o.FileName, AnyOrder: anyOrder, IgnoreOrder: o.IgnoreOrder,
+		Place: place, Set: r.sources, Report: &r.report,
+	}
+	if err := im.Plan(r.ctx); err != nil || r.failed() {
 		return err
 	}
 	if len(im.Images) == 0 {
-		s.Misuse(im.Paths[0].Span, "none of these files is a config", "name the configs, not the files of a workspace")
-		return nil
+		r.usageError(im.Paths[0].Span, "none of these files is a config", "name the configs, not the files of a workspace")
+		return errReported
 	}
-	if err := s.commit(ctx, dryRun, im.Summary(dryRun)); err != nil || dryRun {
+	if err := r.commit(o.DryRun, im.Summary(o.DryRun)); err != nil || o.DryRun {
 		return err
 	}
 	if here, _ := render.Find("."); here != im.Place {
-		s.Workspace = Word(s.Printer.Prefix) // for the next commands
+		r.Workspace = Word(r.printer.Prefix) // for the next commands
 	}
-	s.next(im.Next()...)
+	r.suggestNext(im.Next()...)
+	return r.recordImport(im)
+}
+
+// recordImport notes in the manifest that the imported configs have the data of their sources, so that absorb can tell
+// an edit. It changes no config. If the workspace cannot be exported, it leaves the error to the first export.
+func (r *run) recordImport(im *adopt.Import) error {
 	if !im.IsExported() {
 		return nil
 	}
-	return s.record(ctx, im)
-}
-
-// record notes in the manifest that the imported configs have the data of their sources, so that absorb knows an edit.
-// It changes no config. Where the workspace cannot be exported, it leaves that to the first export, which says why.
-func (s *editing) record(ctx context.Context, im *adopt.Import) error {
-	w, err := render.OpenContext(ctx, im.Place, render.OpenOptions{}, nil)
+	w, err := render.OpenContext(r.ctx, im.Place, render.OpenOptions{}, nil)
 	if err != nil {
 		return err
 	}
-	defer w.Close()
+	r.atEnd(w.Close)
 	var images render.Selection
 	for _, img := range im.Images {
 		images.Names = append(images.Names, Word(img.Name))
 	}
 	o := exportOptions(w, "")
-	review := exported.New(ctx, w, o)
-	defer review.Close()
-	want := output.Want{Dir: o.OutputDir, Command: "export", Record: true, Review: review.Absorbed(nil)}
-	if want.Bundle, err = task.Collect(w, w.Plan(images), o); want.Bundle == nil {
+	b, err := load.Bundle(w.Plan(images), o)
+	if b == nil {
 		return err
 	}
-	defer want.Close()
-	changes, faults, err := output.CompareContext(ctx, want)
-	if err != nil || len(faults) > 0 || len(changes.Objections()) > 0 {
+	r.atEnd(b.Close)
+	r.want = output.Want{Bundle: b, Dir: o.OutputDir, Command: string(layout.Export), Record: true}
+	r.startReview(w, o, exported.ForRecord)
+	if r.findChanges(true); r.ctx.Err() != nil || len(r.objections) > 0 {
+		return r.ctx.Err()
+	}
+	if err := r.applyChanges(); err != nil {
 		return err
 	}
-	if changes, err = s.write(ctx, want); changes != nil {
-		all := map[string]bool{}
-		for _, c := range want.Configs {
-			all[c.Path] = true
-		}
-		review.Remember(want, changes, all)
+	all := map[string]bool{}
+	for _, c := range b.Configs {
+		all[c.Path] = true
 	}
-	return err
+	r.review.Remember(r.want, r.changes, all)
+	return nil
 }
 
-// anyOrder returns the paths of --ignore-order.
-func (s *run) anyOrder(args []render.Arg) []yamltree.Path {
+// parseIgnoreOrder returns the paths of --ignore-order.
+func (r *run) parseIgnoreOrder(args []render.Arg) []yamltree.Path {
 	paths := make([]yamltree.Path, 0, len(args))
 	for _, arg := range args {
 		steps, err := yamltree.ParsePattern(arg.Value)
 		if bad, ok := errors.AsType[*yamltree.PathError](err); ok {
-			s.Misuse(arg.Part(bad.Start, bad.End), bad.Message, bad.Help)
+			r.usageError(arg.Part(bad.Start, bad.End), bad.Message, bad.Help)
 		}
 		paths = append(paths, steps.InConfig())
 	}

@@ -6,17 +6,17 @@ import (
 	"tailor/render/bundle"
 )
 
-// inputs are all that a rendering depends on.
+// inputs are the files and directories that a render depends on.
 type inputs struct {
 	files      []string // were read
 	sourceDirs []string // were searched for images and fragments
-	emptyDirs  []string // would count if they had an image
+	emptyDirs  []string // were searched for an image, and have none
 	assetDirs  []string // were searched for other files
 }
 
-// inputsOf returns the inputs of a bundle. spell gets the absolute path of a root, and returns how its paths start.
-func inputsOf(w *render.Workspace, b *bundle.Bundle, spell func(root string) string) inputs {
-	workspace, root := spell(w.Dir()), spell(b.Dir)
+// inputsOf returns the inputs of a bundle. prefix turns an absolute directory into the start of the returned paths.
+func inputsOf(w *render.Workspace, b *bundle.Bundle, prefix func(root string) string) inputs {
+	workspace, root := prefix(w.Dir()), prefix(b.Dir)
 	files, searched, empty := w.Inputs()
 	return inputs{
 		files:      append(relpath.Below(workspace, files), relpath.Below(root, b.Files)...),

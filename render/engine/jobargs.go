@@ -1,65 +1,65 @@
 package engine
 
 import (
-	"context"
 	"slices"
 	"strings"
 
 	"tailor/internal/diag"
 	"tailor/internal/shell"
+	"tailor/internal/source"
 	"tailor/matrix"
 	"tailor/render"
-	"tailor/render/internal/task"
 	"tailor/render/jobs"
 )
 
 // workspaceFlag returns the arguments that name the workspace, for another run of tailor.
-func (s *run) workspaceFlag() string {
-	if s.Workspace.Value == "" {
+func (r *run) workspaceFlag() string {
+	if r.Workspace.Value == "" {
 		return ""
 	}
-	return "--manifest " + shell.Quote(s.Workspace.Value)
+	return "--manifest " + shell.Quote(r.Workspace.Value)
 }
 
 // jobFlags returns the arguments that every job gets: the workspace and the overrides. A `$` in a value is followed by
 // empty quotes, because GitLab and Azure Pipelines fill in `$NAME` or `$(NAME)` before a shell sees the text.
-func (s *run) jobFlags() string {
-	flags := append(make([]string, 0, 1+2*len(s.Set)), s.workspaceFlag())
-	for _, arg := range s.Set {
+func (r *run) jobFlags() string {
+	flags := append(make([]string, 0, 1+2*len(r.Set)), r.workspaceFlag())
+	for _, arg := range r.Set {
 		flags = append(flags, "--set", strings.ReplaceAll(shell.Quote(arg.Value), "$", "$''"))
 	}
 	return strings.TrimSpace(strings.Join(flags, " "))
 }
 
 // warnOfQuotes warns if the path of the workspace keeps the arguments of jobs from being split at blanks.
-func (s *run) warnOfQuotes() {
-	if strings.Contains(s.workspaceFlag(), "'") {
-		s.Report.Add(diag.Warn(render.CodeQuotedArgs, s.Workspace.Span,
+func (r *run) warnOfQuotes() {
+	if strings.Contains(r.workspaceFlag(), "'") {
+		r.report.Add(diag.Warn(render.CodeQuotedArgs, r.Workspace.Span,
 			"the arguments of the jobs need quotes for this path",
 			"run this command and the jobs in the directory of the workspace, without `--manifest`"))
 	}
 }
 
-// selecting returns arguments that select exactly some cells of one architecture, and need no history. isAll says that
+// argsToSelect returns arguments that select exactly some cells of one architecture, and need no history. isAll says that
 // these are all cells of the run.
-func (s *run) selecting(ctx context.Context, cells []jobs.Job, isAll bool) (args string, ok bool) {
-	typed := s.Selection()
+func (r *run) argsToSelect(cells []jobs.Job, isAll bool) (args string, ok bool) {
+	typed := r.Selection()
 	if isAll && !typed.Partial {
 		return selectionFlags(typed), true
 	}
 	if !isAll {
 		typed.Select = append(slices.Clip(typed.Select), Word(matrix.ArchAxis+"="+cells[0].Arch))
 	}
-	for _, selection := range []render.Selection{typed, around(cells)} {
-		if s.selects(ctx, selection, cells) {
+	for _, selection := range []render.Selection{typed, enclosingSelection(cells)} {
+		if r.selectsExactly(selection, cells) {
 			return selectionFlags(selection), true
 		}
 	}
 	return "", false
 }
 
-// around returns a narrow selection that has the cells: their images, and their values of the axes that all have.
-func around(cells []jobs.Job) (s render.Selection) {
+// enclosingSelection returns a narrow selection that includes cells: their images, and their values of the axes
+// that all of them have.
+func enclosingSelection(cells []jobs.Job) (s render.Selection) {
 	values, count, seen := map[string][]string{}, map[string]int{}, map[matrix.Pair]bool{}
 	for i, c := range cells {
 		if i == 0 || c.Image != cells[i-1].Image {
@@ -82,12 +82,13 @@ func around(cells []jobs.Job) (s render.Selection) {
 	return s
 }
 
-// selects tries a selection, because more conditions can select more: they bring back cells with `skip`.
-func (s *run) selects(ctx context.Context, selection render.Selection, cells []jobs.Job) bool {
+// selectsExactly reports whether selection selects cells and no others. It has to try: a further condition can select
+// more, because it brings back cells with `skip`.
+func (r *run) selectsExactly(selection render.Selection, cells []jobs.Job) bool {
 	o := Options{
-		Workspace: s.Workspace, Names: selection.Names, Cells: selection.Slugs, Select: selection.Select, Set: s.Set,
+		Workspace: r.Workspace, Names: selection.Names, Cells: selection.Slugs, Select: selection.Select, Set: r.Set,
 	}
-	got, problems := Jobs(ctx, o, JobOptions{})
+	got, problems := Jobs(r.ctx, o, JobOptions{})
 	return problems.Err() == nil && slices.EqualFunc(got, cells, func(a, b jobs.Job) bool { return a.Slug == b.Slug })
 }
 
@@ -100,7 +101,7 @@ func selectionFlags(s render.Selection) string {
 	for _, arg := range s.Slugs {
 		flags = append(flags, "--cell", arg.Value)
 	}
-	names := task.Texts(s.Names)
+	names := source.Values(s.Names)
 	if slices.ContainsFunc(names, func(name string) bool { return strings.HasPrefix(name, "-") }) {
 		flags = append(flags, "--")
 	}

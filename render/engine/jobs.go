@@ -5,9 +5,8 @@ import (
 
 	"tailor/internal/diag"
 	"tailor/internal/ic"
-	"tailor/render"
 	"tailor/render/bundle"
-	"tailor/render/internal/task"
+	"tailor/render/internal/load"
 	"tailor/render/jobs"
 )
 
@@ -23,44 +22,62 @@ type JobOptions struct {
 
 // Jobs returns a job for each selected cell, or for each shard of them.
 func Jobs(ctx context.Context, o Options, j JobOptions) ([]jobs.Job, Diagnostics) {
-	return call(ctx, o, func(ctx context.Context, s *run) ([]jobs.Job, error) {
-		return withPlan(ctx, s, func(w *render.Workspace, plan *render.Plan) ([]jobs.Job, error) {
-			list := jobs.Cells(plan, s.jobFlags())
-			if j.Limit > 0 && len(list) > j.Limit && j.Shards == 0 {
-				j.Shards = jobs.Spread(len(list), j.Limit)
-				if s.Shard.Value != "" {
-					s.Misuse(s.Shard.Span,
-						"the shard has "+diag.Count(len(list), "cell")+", and a matrix at most "+diag.Count(j.Limit, "job"),
-						"remove `--shard` to get jobs of several cells, or make the shards smaller")
-				}
-			}
-			if j.Limit > 0 {
-				s.warnOfQuotes()
-			}
-			switch {
-			case !s.OK():
-				return nil, nil
-			case j.Shards > 0:
-				parents := s.Parents(ctx)
-				for i := range list {
-					list[i].Need(ancestors(parents[list[i].Slug]))
-				}
-				return jobs.Split(list, s.jobFlags(), j.Shards, func(cells []jobs.Job) (string, bool) {
-					return s.selecting(ctx, cells, len(cells) == len(list))
-				}), ctx.Err()
-			case !j.Digests:
-				return list, nil
-			}
-			cells, err := task.CellsOf(w, plan, bundle.Options{OutputDir: task.OutputDir(w), NoAssets: true, Conversions: true})
-			for i, cell := range cells {
-				list[i].Need(ancestors(cell.Parents))
-				if list[i].Digest = cell.Digest; list[i].Operation != ic.Convert {
-					list[i].File = cell.Path
-				}
-			}
-			return list, err
-		})
+	r := newRun(ctx, o)
+	list, err := r.jobs(j)
+	return finish(r, list, err)
+}
+
+// jobs has the steps of [Jobs].
+func (r *run) jobs(j JobOptions) ([]jobs.Job, error) {
+	r.checkShard()
+	if err := runSteps(r.open, r.planCells); err != nil {
+		return nil, err
+	}
+	list := jobs.Cells(r.plan, r.jobFlags())
+	if j.Limit > 0 && len(list) > j.Limit && j.Shards == 0 {
+		j.Shards = jobs.Spread(len(list), j.Limit)
+		if r.Shard.Value != "" {
+			r.usageError(r.Shard.Span,
+				"the shard has "+diag.Count(len(list), "cell")+", and a matrix at most "+diag.Count(j.Limit, "job"),
+				"remove `--shard` to get jobs of several cells, or make the shards smaller")
+		}
+	}
+	if j.Limit > 0 {
+		r.warnOfQuotes()
+	}
+	switch {
+	case r.failed():
+		return nil, errReported
+	case j.Shards > 0:
+		return r.shardJobs(list, j.Shards), r.ctx.Err()
+	case j.Digests:
+		return list, r.addDigests(list)
+	}
+	return list, nil
+}
+
+// shardJobs joins the jobs of single cells into a number of shards.
+func (r *run) shardJobs(list []jobs.Job, shards int) []jobs.Job {
+	parents := load.Parents(r.plan)
+	for i := range list {
+		list[i].Need(ancestors(parents[list[i].Slug]))
+	}
+	return jobs.Split(list, r.jobFlags(), shards, func(cells []jobs.Job) (string, bool) {
+		return r.argsToSelect(cells, len(cells) == len(list))
 	})
+}
+
+// addDigests renders the plan, and gives the job of each cell its digest, its file and its parents.
+func (r *run) addDigests(list []jobs.Job) error {
+	o := bundle.Options{OutputDir: load.OutputDir(r.workspace), NoAssets: true, Conversions: true}
+	cells, err := load.Cells(r.plan, o)
+	for i, cell := range cells {
+		list[i].Need(ancestors(cell.Parents))
+		if list[i].Digest = cell.Digest; list[i].Operation != ic.Convert {
+			list[i].File = cell.Path
+		}
+	}
+	return err
 }
 
 // ancestors returns the slugs of some parents, and of theirs.

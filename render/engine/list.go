@@ -13,28 +13,33 @@ import (
 
 // List describes the images that have selected cells.
 func List(ctx context.Context, o Options) ([]ImageInfo, Diagnostics) {
-	return call(ctx, o, func(ctx context.Context, s *run) ([]ImageInfo, error) {
-		return inWorkspace(ctx, s, func(w *render.Workspace) ([]ImageInfo, error) {
-			cells := map[*render.Image]int{}
-			if selection := s.Selection(); selection.IsEmpty() && !selection.Partial {
-				for _, img := range w.Images {
-					cells[img] = len(img.Cells)
-				}
-				return infosOf(w, cells), nil
-			}
-			plan, err := s.plan(ctx, w)
-			if plan == nil {
-				return nil, err
-			}
-			for _, cell := range plan.Cells {
-				cells[cell.Image]++
-			}
-			return infosOf(w, cells), nil
-		})
-	})
+	r := newRun(ctx, o)
+	images, err := r.list()
+	return finish(r, images, err)
 }
 
-// infosOf describes the images that have a number of cells.
+// list has the steps of [List]. Without a selection it needs no plan.
+func (r *run) list() ([]ImageInfo, error) {
+	if err := r.open(); err != nil {
+		return nil, err
+	}
+	cells := map[*render.Image]int{}
+	if selection := r.Selection(); selection.IsEmpty() && !selection.Partial {
+		for _, img := range r.workspace.Images {
+			cells[img] = len(img.Cells)
+		}
+		return infosOf(r.workspace, cells), nil
+	}
+	if err := r.planCells(); err != nil {
+		return nil, err
+	}
+	for _, cell := range r.plan.Cells {
+		cells[cell.Image]++
+	}
+	return infosOf(r.workspace, cells), nil
+}
+
+// infosOf describes the images that are keys of cells, each with that number of cells.
 func infosOf(w *render.Workspace, cells map[*render.Image]int) []ImageInfo {
 	images := []ImageInfo{}
 	for _, img := range w.Images {
@@ -47,18 +52,25 @@ func infosOf(w *render.Workspace, cells map[*render.Image]int) []ImageInfo {
 
 // Show describes one image, which may be named by one of its cells.
 func Show(ctx context.Context, o Options, image render.Arg) (*ImageDetails, Diagnostics) {
-	return call(ctx, o, func(ctx context.Context, s *run) (*ImageDetails, error) {
-		return inWorkspace(ctx, s, func(w *render.Workspace) (*ImageDetails, error) {
-			if slug := w.Slug(image.Value); slug != "" && w.Image(image.Value) == nil {
-				image.Value = matrix.Image(slug)
-			}
-			img := w.FindImage(image)
-			if img == nil || !s.OK() {
-				return nil, nil
-			}
-			return detailsOf(w, img), nil
-		})
-	})
+	r := newRun(ctx, o)
+	details, err := r.show(image)
+	return finish(r, details, err)
+}
+
+// show has the steps of [Show].
+func (r *run) show(image render.Arg) (*ImageDetails, error) {
+	if err := r.open(); err != nil {
+		return nil, err
+	}
+	w := r.workspace
+	if slug := w.Slug(image.Value); slug != "" && w.Image(image.Value) == nil {
+		image.Value = matrix.Image(slug)
+	}
+	img := w.FindImage(image)
+	if img == nil || r.failed() {
+		return nil, errReported
+	}
+	return detailsOf(w, img), nil
 }
 
 // ImageInfo is an image in the output of `tailor list`.

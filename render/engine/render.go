@@ -4,13 +4,12 @@ import (
 	"cmp"
 	"context"
 	"io"
+	"strconv"
 
-	"tailor/internal/diag"
 	"tailor/internal/layout"
-	"tailor/internal/source"
 	"tailor/render"
 	"tailor/render/bundle"
-	"tailor/render/internal/task"
+	"tailor/render/internal/load"
 	"tailor/render/output"
 )
 
@@ -34,9 +33,9 @@ const (
 // RenderOptions are the options of [Render], [Export] and [Watch]. The zero value writes where the workspace says.
 type RenderOptions struct {
 	Mode Mode
-	// OutputDir takes the place of the output directory of the workspace.
+	// OutputDir overrides the output directory of the workspace.
 	OutputDir string
-	// Assets is `copy` or `none`, and takes the place of `render.assets`. Export copies none.
+	// Assets is `copy` or `none`, and overrides `render.assets`. Export copies none.
 	Assets string
 	// Force overwrites files that tailor did not write, and edits that `export.edits: keep` protects.
 	Force bool
@@ -47,8 +46,8 @@ type RenderOptions struct {
 	Stamp, Depfile render.Arg
 	// Diffs, if set, gets the differences that Check finds.
 	Diffs io.Writer
-	// Brief saves memory: the configs of the result then have no Config, Assets and Dependencies. Where [Render]
-	// looks at a directory, they may have [bundle.Config.Content] in place of Text.
+	// Brief saves memory: the configs of the result then have no Config, Assets and Dependencies. If [Render]
+	// compares a directory, they may have [bundle.Config.Content] in place of Text.
 	Brief bool
 }
 
@@ -67,35 +66,52 @@ type Rendered struct {
 	Drifts []output.Drift
 
 	inputs   inputs
-	overlaps bool // some of them are in Dir
+	overlaps bool // some of the inputs are in Dir
 }
 
 // Render renders the selected cells, and writes their configs with the files that they name. It writes nothing if a
 // cell has an error.
-func Render(ctx context.Context, o Options, r RenderOptions) (*Rendered, Diagnostics) {
-	return call(ctx, o, func(ctx context.Context, s *run) (*Rendered, error) {
-		d := s.newDelivery("render", r)
-		return withPlan(ctx, s, func(w *render.Workspace, plan *render.Plan) (*Rendered, error) {
-			if !d.checkOutputLink(w) {
-				return nil, nil
-			}
-			return d.deliver(ctx, w, plan, bundle.Options{
-				OutputDir:   cmp.Or(r.OutputDir, task.OutputDir(w)),
-				NoAssets:    r.Assets == "none" || r.Assets == "" && w.Settings.NoAssets,
-				WithParents: s.Selection().Partial,
-			})
-		})
-	})
+func Render(ctx context.Context, o Options, options RenderOptions) (*Rendered, Diagnostics) {
+	r := newRun(ctx, o)
+	r.setRenderOptions(options)
+	err := runSteps(
+		r.open,         // read tailor.yaml and the image definitions
+		r.planCells,    // select the cells, and find the layers of each
+		r.useRenderDir, // the destination: out/, with the files that configs name
+		r.merge,        // merge each config; for speed this also runs `checks:`, feeds the lints and prints the text
+		r.check,        // report what the lints found
+		r.findFiles,    // find the files that configs name, parents and digests
+		r.compare,      // find out what differs in the directory
+		r.write,        // lock the directory, and write and remove files
+
+		r.noteUnabsorbedEdits,
+		r.writeDepfile,
+	)
+	return finish(r, r.rendered, err)
 }
 
-// checkOutputLink reports a default output directory that is a link to a place where tailor must not write unasked.
-func (s delivery) checkOutputLink(w *render.Workspace) bool {
-	limit := w.Beyond(layout.DefaultOutput)
-	if s.OutputDir+w.Settings.OutputDir != "" || limit == "" {
-		return true
+// setRenderOptions stores the options, and reports wrong ones.
+func (r *run) setRenderOptions(o RenderOptions) {
+	r.renderOptions = o
+	if o.Assets != "" && o.Assets != "copy" && o.Assets != "none" {
+		r.usageError(r.Origin, "`Assets` cannot be `"+o.Assets+"`", "write `copy` or `none`")
 	}
-	s.Report.Add(diag.New(output.CodeInTheWay, source.NewOutputPath(task.OutputDir(w)).Whole(),
-		"the link `"+layout.DefaultOutput+"` leads out of "+limit,
-		"if you made it, write `--output-dir "+task.OutputDir(w)+"`"))
-	return false
+	if o.Mode > Piped {
+		r.usageError(r.Origin, "`Mode` cannot be "+strconv.Itoa(int(o.Mode)), "take one of its constants")
+	}
+	r.checkDepfile()
+	r.checkShard()
+}
+
+// useRenderDir makes the output directory of `tailor render` the destination.
+func (r *run) useRenderDir() error {
+	o, w := r.renderOptions, r.workspace
+	r.plan.Lean = o.Brief && o.Mode != InMemory && o.Mode != Piped // nobody will read the texts
+	r.setOutputDir(layout.Render, bundle.Options{
+		OutputDir:   cmp.Or(o.OutputDir, load.OutputDir(w)),
+		NoAssets:    o.Assets == "none" || o.Assets == "" && w.Settings.NoAssets,
+		WithParents: r.Selection().Partial,
+		Trees:       !o.Brief, Brief: o.Brief, Packed: r.plan.Lean,
+	})
+	return r.checkOutputLink()
 }

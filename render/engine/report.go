@@ -10,13 +10,15 @@ import (
 	"runtime"
 	"slices"
 
+	"tailor/internal/source"
 	"tailor/internal/subprocess"
 	"tailor/internal/view"
 	"tailor/internal/work"
 	"tailor/render"
 	"tailor/render/diff"
 	"tailor/render/internal/checkwith"
-	"tailor/render/internal/task"
+	"tailor/render/internal/compare"
+	"tailor/render/internal/load"
 	"tailor/render/output"
 	"tailor/render/report"
 )
@@ -32,73 +34,89 @@ type ReportOptions struct {
 }
 
 // Report returns a page of HTML that shows how the selected cells differ, and why.
-func Report(ctx context.Context, o Options, r ReportOptions) ([]byte, Diagnostics) {
-	return call(ctx, o, func(ctx context.Context, s *run) ([]byte, error) {
-		if r.From.Value != "" {
-			return s.reportChanges(ctx, r)
-		}
-		return withPlan(ctx, s, func(_ *render.Workspace, plan *render.Plan) ([]byte, error) {
-			renderings := plan.Render()
-			if !s.OK(task.IgnoredIncludes(ctx, plan, "the report")...) {
-				return nil, nil
-			}
-			return s.page(ctx, r, plan, func() (*report.Data, error) {
-				return report.Gather(plan, renderings, nil, s.Printer.Path), nil
-			})
-		})
-	})
+func Report(ctx context.Context, o Options, options ReportOptions) ([]byte, Diagnostics) {
+	r := newRun(ctx, o)
+	page, err := r.reportPage(options)
+	return finish(r, page, err)
 }
 
-// reportChanges makes a page that shows what changed too.
-func (s *run) reportChanges(ctx context.Context, r ReportOptions) ([]byte, error) {
-	from, to, err := s.sides.Since(ctx, r.From)
-	if err != nil || !s.OK() {
+// reportPage has the steps of [Report].
+func (r *run) reportPage(o ReportOptions) ([]byte, error) {
+	content, err := r.renderForPage(o.From)
+	if err != nil {
 		return nil, err
 	}
-	s.sides.WarnOfIgnored(ctx, "the report")
-	if !s.OK() {
-		return nil, nil
-	}
-	return s.page(ctx, r, to.Plan, func() (*report.Data, error) {
-		renderings := renderingsOf(to.Cells)
-		data := report.Gather(to.Plan, renderings, renderingsOf(from.Cells), to.Path)
-		err := data.Compare(diff.Compare(from.Side, to.Side), renderings)
-		return data, err
-	})
-}
-
-// page makes the page about a plan, and writes it where the options say.
-func (s *run) page(
-	ctx context.Context, r ReportOptions, plan *render.Plan, gather func() (*report.Data, error),
-) ([]byte, error) {
-	var content []byte
-	failure, err := work.Await(ctx, "making the page", func() error {
-		data, err := gather()
-		if err == nil && len(data.Images) > 0 {
-			data.Title = filepath.Base(plan.Workspace().Dir())
-			content, err = data.Page()
-		}
+	var page []byte
+	failure, err := work.Await(r.ctx, "making the page", func() (err error) {
+		page, err = content.html()
 		return err
 	})
 	switch {
 	case err != nil || failure != nil:
 		return nil, cmp.Or(err, failure)
-	case content == nil:
-		s.Misuse(s.Origin, "no selected cell has a config to report on", "select an image without `operation: convert`")
-	case r.Output != "":
-		if err := output.PrivatePage(r.Output, content, withheld(plan)); err != nil {
+	case page == nil:
+		r.usageError(r.Origin, "no selected cell has a config to report on", "select an image without `operation: convert`")
+	case o.Output != "":
+		if err := output.PrivatePage(o.Output, page, withheldPermissions(content.plan)); err != nil {
 			return nil, err
 		}
-		s.Notify("wrote " + shownPath(r.Output))
-		if r.Open {
-			s.browse(ctx, r.Output)
+		r.Notify("wrote " + shownPath(o.Output))
+		if o.Open {
+			r.openInBrowser(o.Output)
 		}
 	}
-	return content, nil
+	return page, nil
 }
 
-// withheld returns the permissions that a page lacks because a source that it may quote is private.
-func withheld(plan *render.Plan) (bits fs.FileMode) {
+// pageContent is what the page of a report shows.
+type pageContent struct {
+	plan       *render.Plan
+	renderings []render.Rendering
+	printPath  func(*source.File) string
+	from, to   *compare.Side // nil unless the page shows what changed
+}
+
+// renderForPage renders the selected cells, and the revision or directory from too, unless that is empty.
+func (r *run) renderForPage(from render.Arg) (*pageContent, error) {
+	if from.Value == "" {
+		r.checkShard()
+		if err := runSteps(r.open, r.planCells); err != nil {
+			return nil, err
+		}
+		content := &pageContent{plan: r.plan, renderings: r.plan.Render(), printPath: r.printer.Path}
+		r.report.Add(load.IgnoredIncludes(r.ctx, r.plan, "the report")...)
+		return content, r.stopIfFailed()
+	}
+	old, now, err := r.startComparison().Since(r.ctx, from)
+	if err != nil || r.failed() {
+		return nil, cmp.Or(err, errReported)
+	}
+	r.comparison.WarnOfIgnored(r.ctx, "the report")
+	content := &pageContent{plan: now.Plan, renderings: renderingsOf(now.Cells), printPath: now.Path, from: old, to: now}
+	return content, r.stopIfFailed()
+}
+
+// html returns the page, or nil if no cell has a config.
+func (c *pageContent) html() ([]byte, error) {
+	var before []render.Rendering
+	if c.from != nil {
+		before = renderingsOf(c.from.Cells)
+	}
+	data := report.Gather(c.plan, c.renderings, before, c.printPath)
+	if c.from != nil {
+		if err := data.Compare(diff.Compare(c.from.Side, c.to.Side), c.renderings); err != nil {
+			return nil, err
+		}
+	}
+	if len(data.Images) == 0 {
+		return nil, nil
+	}
+	data.Title = filepath.Base(c.plan.Workspace().Dir())
+	return data.Page()
+}
+
+// withheldPermissions returns the permissions that a page lacks because a source that it may quote is private.
+func withheldPermissions(plan *render.Plan) (bits fs.FileMode) {
 	files := []string{plan.Workspace().Marker()}
 	for _, img := range plan.Images() {
 		files = append(append(files, img.Path), slices.Concat(img.Included())...)
@@ -125,15 +143,15 @@ func renderingsOf(cells []diff.Cell) []render.Rendering {
 	return out
 }
 
-// browse opens a page in the browser of the user.
-func (s *run) browse(ctx context.Context, name string) {
+// openInBrowser opens a page in the browser of the user.
+func (r *run) openInBrowser(name string) {
 	cmd := subprocess.Command{"xdg-open", name}
 	if runtime.GOOS == "darwin" {
 		cmd[0] = "open"
 	}
-	if err := exec.CommandContext(ctx, cmd[0], cmd[1]).Run(); err != nil {
-		d := checkwith.NoProgram(s.Origin.File.Find("--open"), cmd, err)
+	if err := exec.CommandContext(r.ctx, cmd[0], cmd[1]).Run(); err != nil {
+		d := checkwith.NoProgram(r.Origin.File.Find("--open"), cmd, err)
 		d.Help = "open `" + shownPath(name) + "` in a browser yourself"
-		s.Report.Add(d)
+		r.report.Add(d)
 	}
 }

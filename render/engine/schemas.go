@@ -14,35 +14,38 @@ import (
 
 // WriteSchemas brings the schemas for editors in the workspace up to date. See [render.Workspace.EditorSchemas].
 func WriteSchemas(ctx context.Context, o Options) (*Summary, Diagnostics) {
-	return edit(ctx, o, func(ctx context.Context, s *editing) error {
-		return s.inSources(ctx, false, func() error { return s.writeSchemas(ctx) })
-	})
+	r := newRun(ctx, o)
+	return r.finishEdit(r.writeSchemas())
 }
 
-func (s *editing) writeSchemas(ctx context.Context) error {
-	var faults diag.Report // they do not count: an editor helps to fix them
-	w, err := s.set.Open(ctx, &faults)
+// writeSchemas has the steps of [WriteSchemas].
+func (r *run) writeSchemas() error {
+	if err := r.beginEdit(false); err != nil {
+		return err
+	}
+	var faults diag.Report // they do not stop the command: an editor helps to fix them
+	w, err := r.sources.Open(r.ctx, &faults)
 	if err != nil {
 		return err
 	}
 	defer w.Close()
 	texts, found := w.EditorSchemas()
-	if !s.OK(found...) {
+	if r.report.Add(found...); r.failed() {
 		return nil
 	}
 	if faults.HasErrors() {
-		s.summary.Hint = "`tailor validate` reports errors. If they hide a `checks.schema`, run this again after the fix."
+		r.summary.Hint = "`tailor validate` reports errors. If they hide a `checks.schema`, run this again after the fix."
 	}
-	if render.InGit(s.set.Absolute(schema.Path("image"))) {
+	if render.InGit(r.sources.Absolute(schema.Path("image"))) {
 		return new(diag.New(output.CodeInTheWay, source.NewPath(schema.Dir).Whole(),
-			"cannot write to `"+s.Shown(schema.Dir)+"`: git keeps its own files there", "remove the link"))
+			"cannot write to `"+r.sources.Shown(schema.Dir)+"`: git keeps its own files there", "remove the link"))
 	}
 	var text strings.Builder
 	for _, name := range schema.Names {
-		if err := s.set.Write(schema.Path(name), texts[name]); err != nil {
+		if err := r.sources.Write(schema.Path(name), texts[name]); err != nil {
 			return err
 		}
-		fmt.Fprintln(&text, "wrote "+s.Shown(schema.Path(name)))
+		fmt.Fprintln(&text, "wrote "+r.sources.Shown(schema.Path(name)))
 	}
-	return s.commit(ctx, false, text.String())
+	return r.commit(false, text.String())
 }

@@ -8,7 +8,7 @@ import (
 	"tailor/render/bundle"
 	"tailor/render/internal/checkwith"
 	"tailor/render/internal/commands"
-	"tailor/render/internal/task"
+	"tailor/render/internal/load"
 )
 
 // ValidateOptions are the options of [Validate].
@@ -20,34 +20,40 @@ type ValidateOptions struct {
 // Validate renders the selected cells and writes nothing. It returns their images, each with the number of its slugs
 // that were checked.
 func Validate(ctx context.Context, o Options, v ValidateOptions) ([]ImageInfo, Diagnostics) {
-	return call(ctx, o, func(ctx context.Context, s *run) ([]ImageInfo, error) {
-		cmd := checkwith.Parse(s.Run, v.With)
-		return withPlan(ctx, s, func(w *render.Workspace, plan *render.Plan) ([]ImageInfo, error) {
-			warn := commands.Check(w, plan)
-			b, err := s.collectAndLint(ctx, w, plan, bundle.Options{
-				OutputDir: task.OutputDir(w), NoAssets: w.Settings.NoAssets, CheckOnly: cmd == nil, Trees: cmd != nil,
-				Brief: true, Conversions: cmd == nil && slices.ContainsFunc(plan.Cells, convertsCell),
-			})
-			if b == nil {
-				return nil, err
-			}
-			defer b.Close()
-			warn(b, &s.Report)
-			if !s.OK() {
-				return nil, nil
-			}
-			if cmd != nil {
-				if err := checkwith.Run(ctx, s.Run, b, cmd, v.With.Span); err != nil || !s.OK() {
-					return nil, err
-				}
-			}
-			slugs := map[*render.Image]int{}
-			for _, cell := range plan.Cells {
-				slugs[cell.Image] += len(cell.Outputs)
-			}
-			return infosOf(w, slugs), nil
-		})
-	})
+	r := newRun(ctx, o)
+	images, err := r.validate(v)
+	return finish(r, images, err)
+}
+
+// validate has the steps of [Validate].
+func (r *run) validate(v ValidateOptions) ([]ImageInfo, error) {
+	checker := checkwith.Parse(v.With, &r.report)
+	r.checkShard()
+	if err := runSteps(r.open, r.planCells); err != nil {
+		return nil, err
+	}
+	w, hasChecker := r.workspace, checker != nil
+	r.bundleOptions = bundle.Options{
+		OutputDir: load.OutputDir(w), NoAssets: w.Settings.NoAssets, CheckOnly: !hasChecker, Trees: hasChecker,
+		Brief: true, Conversions: !hasChecker && slices.ContainsFunc(r.plan.Cells, convertsCell),
+	}
+	warnOfCalls := commands.Check(w, r.plan) // it watches the merge
+	if err := runSteps(r.merge, r.check, r.findFiles); err != nil {
+		return nil, err
+	}
+	if warnOfCalls(r.bundle, &r.report); hasChecker && !r.failed() {
+		if err := checkwith.Run(r.ctx, r.bundle, checker, v.With.Span, &r.report); err != nil {
+			return nil, err
+		}
+	}
+	if r.failed() {
+		return nil, errReported
+	}
+	slugs := map[*render.Image]int{}
+	for _, cell := range r.plan.Cells {
+		slugs[cell.Image] += len(cell.Outputs)
+	}
+	return infosOf(w, slugs), nil
 }
 
 // convertsCell reports whether a cell converts the image of another, which must then exist.

@@ -19,6 +19,7 @@ import (
 	"tailor/render"
 	"tailor/render/bundle"
 	"tailor/render/internal/edit/changeset"
+	"tailor/render/internal/load"
 )
 
 // codeWatch is a directory that cannot be watched.
@@ -47,22 +48,21 @@ type watching struct {
 
 // Watch calls [Render], and again after each burst of changes, and hands each round to see. It ends with ctx, after an
 // error in the options, or if a directory cannot be watched.
-func Watch(ctx context.Context, o Options, r RenderOptions, see func(Round)) Diagnostics {
-	_, found := call(ctx, o, func(ctx context.Context, s *run) (bool, error) {
-		place, err := s.Find()
-		if err != nil {
-			return false, err
+func Watch(ctx context.Context, o Options, options RenderOptions, see func(Round)) Diagnostics {
+	r := newRun(ctx, o)
+	place, err := load.FindAround(r.Workspace, &r.printer)
+	if err == nil {
+		if err = r.watch(&watching{root: place.Dir}, options, see); err != nil {
+			err = watchFault(place.Dir, err)
 		}
-		if err := s.watch(ctx, &watching{root: place.Dir}, r, see); err != nil {
-			return false, watchFault(place.Dir, err)
-		}
-		return false, nil
-	})
-	return found
+	}
+	_, problems := finish(r, place, err)
+	return problems
 }
 
-// watch renders after each burst of changes. The error is that of ctx, or says what cannot be watched.
-func (s *run) watch(ctx context.Context, v *watching, r RenderOptions, see func(Round)) error {
+// watch renders after each burst of changes. The error is that of the context, or says what cannot be watched.
+func (r *run) watch(v *watching, options RenderOptions, see func(Round)) error {
+	ctx := r.ctx
 	w, err := watch.New(v.ignores)
 	if err != nil {
 		return err
@@ -74,13 +74,13 @@ func (s *run) watch(ctx context.Context, v *watching, r RenderOptions, see func(
 	var burst watch.Burst
 	for first := true; ; first = false {
 		round, before := Round{Root: v.root, Changed: burst.Paths, Lost: burst.Lost}, v.sources
-		round.Rendered, round.Diagnostics = Render(ctx, Options(s.Options), r)
+		round.Rendered, round.Diagnostics = Render(ctx, r.Options, options)
 		for _, d := range round.Diagnostics.Errors() {
 			if at := d.Primary().Span.File; first && at != nil && at.Kind == source.CommandLine {
-				s.Report.Add(d) // saving a file does not help
+				r.report.Add(d) // saving a file does not help
 			}
 		}
-		if ctx.Err() != nil || !s.OK() {
+		if ctx.Err() != nil || r.failed() {
 			return ctx.Err()
 		}
 		if err := v.follow(w, round.Rendered); err != nil {

@@ -76,7 +76,7 @@ func (c *Changes) removeTemps(dirs map[string]bool) {
 	}
 	dirs[layout.Record], dirs[rescueDir] = true, true
 	for dir := range dirs {
-		if dir == "." || c.past.Pending || strings.HasPrefix(dir, bundle.Reserved) && c.want.Command == "export" {
+		if dir == "." || c.past.Pending || strings.HasPrefix(dir, bundle.Reserved) && c.committed {
 			for _, name := range temps(c.root, dir) {
 				_ = c.root.RemoveAll(name)
 			}

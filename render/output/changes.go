@@ -16,6 +16,7 @@ type Changes struct {
 	Files []*Change
 
 	want       Want
+	committed  bool // the directory is that of an export
 	objections []diag.Diagnostic
 	needed     bool // a file is to be written or removed
 	upToDate   bool // no file and no manifest is to be written
@@ -74,8 +75,8 @@ func (ch *Change) entry() bundle.Entry {
 	switch {
 	case ch.config != nil:
 		e := ch.config.Entry()
-		if e.Old = ch.accepted; ch.ownText() != nil {
-			e.Old = bundle.Sum(ch.ownText())
+		if e.Old = ch.accepted; ch.customText() != nil {
+			e.Old = bundle.Sum(ch.customText())
 		}
 		return e
 	case ch.asset != nil:

@@ -13,6 +13,7 @@ import (
 	"sync"
 
 	"tailor/internal/diag"
+	"tailor/internal/layout"
 	"tailor/internal/source"
 	"tailor/render"
 	"tailor/render/bundle"
@@ -33,10 +34,13 @@ type comparison struct {
 	toCopy   []string        // the stale configs of which the review wants a copy
 
 	buildCopies func() map[string]string // see readCopies
+
+	orphans      []*Case // the exported configs that no cell makes
+	manifestOnly bool    // the cases were decided by the manifest alone, and orphans were not looked at
 }
 
-// Compare finds out what Apply would change in a directory. It changes nothing. The diagnostics are everything that
-// makes it impossible; then do not use the changes.
+// Compare finds out what Apply would change in a directory. It changes nothing. If it returns diagnostics, the directory
+// cannot be written, and the changes must not be used. Exported configs are judged by the manifest alone.
 func Compare(want Want) (*Changes, []diag.Diagnostic) {
 	changes, faults, _ := CompareContext(context.Background(), want) // that context never ends
 	return changes, faults
@@ -44,45 +48,91 @@ func Compare(want Want) (*Changes, []diag.Diagnostic) {
 
 // CompareContext is [Compare] until a context ends. The error is that of the context.
 func CompareContext(ctx context.Context, want Want) (*Changes, []diag.Diagnostic, error) {
+	in := Inspect(ctx, want)
+	in.decideByManifest()
+	return in.Changes(ctx)
+}
+
+// Inspection is the first half of a comparison: the directory has been read, and nothing has been decided.
+type Inspection struct {
+	// Cases are the exported configs that need a decision: the wanted ones in their order, then those without a cell.
+	Cases []*Case
+
+	comparison *comparison
+	files      []*Change
+	existing   []*found // for each of files; nil if the directory or its manifest cannot be used
+	err        error    // of the context
+}
+
+// Inspect reads a directory and its manifest, for a caller that knows more about exported configs than the manifest
+// does. Decide each of the Cases, then call [Inspection.Changes], which also closes the directory.
+func Inspect(ctx context.Context, want Want) *Inspection {
 	c := &comparison{
-		Changes: &Changes{want: want, past: &bundle.Manifest{}}, own: bundle.FileSet{},
-		toRemove: map[string]bool{}, freed: map[string]bool{},
+		Changes: &Changes{want: want, committed: layout.Owner(want.Command).IsCommitted(), past: &bundle.Manifest{}},
+		own:     bundle.FileSet{}, toRemove: map[string]bool{}, freed: map[string]bool{},
 	}
 	c.buildCopies = sync.OnceValue(func() map[string]string { return readCopies(want.Dir) })
-	var pastErr error
-	c.pastFile, c.pastSum, pastErr = openManifest(want.Dir)
+	in := &Inspection{comparison: c}
+	var manifestErr error
+	c.pastFile, c.pastSum, manifestErr = openManifest(want.Dir)
+	if err := c.openDir(); err != nil {
+		c.faults = append(c.faults, obstacle(want.Dir, ".", err))
+		return in
+	}
+	in.files = c.files()
+	if c.readPast(ctx, manifestErr); len(c.faults) > 0 {
+		in.err = ctx.Err()
+		return in
+	}
+	if in.existing, in.err = c.inspect(ctx, in.files); in.err == nil && c.committed {
+		c.orphans = c.findOrphans()
+		in.Cases = append(c.findCases(in.files, in.existing), c.orphans...)
+	}
+	return in
+}
+
+// Changes completes the comparison, and returns what [CompareContext] does. Call it once.
+func (in *Inspection) Changes(ctx context.Context) (*Changes, []diag.Diagnostic, error) {
+	c := in.comparison
 	defer c.pastFile.Close()
-	if render.InGit(render.WithoutLinks(want.Dir)) {
-		return c.Changes, []diag.Diagnostic{obstacle(want.Dir, ".", errIsGit)}, nil
+	if c.root != nil {
+		defer c.root.Close()
 	}
-	if root, err := os.OpenRoot(want.Dir); err == nil {
-		defer root.Close()
-		c.root = root
-		_, lockErr := root.Lstat(lockName)
-		c.leftovers = lockErr == nil || len(temps(root, ".")) > 0
-	} else if !errors.Is(err, fs.ErrNotExist) {
-		return c.Changes, []diag.Diagnostic{obstacle(want.Dir, ".", err)}, nil
+	if len(c.faults) > 0 || in.err != nil {
+		return c.Changes, c.faults, in.err
 	}
-	files := c.files()
-	c.readPast(ctx, pastErr)
-	if len(c.faults) > 0 {
-		return c.Changes, c.faults, ctx.Err()
+	c.applyOrphanVerdicts()
+	for _, k := range in.Cases {
+		if k.Objection != nil {
+			c.objections = append(c.objections, *k.Objection)
+		}
 	}
-	there, err := c.inspect(ctx, files)
-	if err != nil {
-		return c.Changes, nil, err
-	}
-	c.review(files, there)
 	stale := c.unwanted()
-	c.Files = files[:0]
-	for i, ch := range files {
-		if ch.left = there[i] != nil && !c.decide(ch, *there[i]); !ch.left {
+	c.Files = in.files[:0]
+	for i, ch := range in.files {
+		if ch.left = in.existing[i] != nil && !c.decide(ch, *in.existing[i]); !ch.left {
 			c.Files = append(c.Files, ch)
 		}
 	}
 	c.Files = append(c.Files, stale...)
 	c.summarize(ctx)
 	return c.Changes, c.faults, ctx.Err()
+}
+
+// openDir opens the directory if it exists, and notes whether another run has left a lock or temporary files in it.
+func (c *comparison) openDir() error {
+	if render.InGit(render.WithoutLinks(c.want.Dir)) {
+		return errIsGit
+	}
+	root, err := os.OpenRoot(c.want.Dir)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	_, lockErr := root.Lstat(lockName)
+	c.root, c.leftovers = root, lockErr == nil || len(temps(root, ".")) > 0
+	return nil
 }
 
 // files returns the wanted files in their order.

@@ -95,7 +95,7 @@ func (c *comparison) isOriginal(name string) bool {
 func (c *comparison) differs(ch *Change) {
 	switch {
 	case ch.verdict != nil:
-		c.follow(ch, ch.verdict)
+		c.applyVerdict(ch, ch.verdict)
 	case c.want.Record:
 		ch.old, ch.info = "", nil
 	case ch.listed != nil && ch.listed.knows(ch.old), ch.asset != nil && c.isBuildCopy(ch.Path, ch.old):

@@ -1,10 +1,8 @@
 package output
 
 import (
-	"bytes"
 	"os"
 	"path"
-	"path/filepath"
 	"runtime"
 	"slices"
 	"strings"
@@ -18,7 +16,7 @@ import (
 	"tailor/render/bundle"
 )
 
-// State says what happened to an exported config and its sources since the export. Only data counts, not layout.
+// State says what happened to an exported config and its sources since the export. Only data is compared, not layout.
 type State uint8
 
 // The states.
@@ -55,11 +53,12 @@ func (c *Changes) Drifts() []Drift {
 	out := make([]Drift, len(files))
 	work.Parallel(len(files), runtime.GOMAXPROCS(0), func(_, i int) { out[i] = c.drift(files[i]) })
 	if c.want.Full {
-		return slices.Concat(out, c.strays(slices.Concat(c.next, c.Files)))
+		return slices.Concat(out, c.unlistedConfigs(slices.Concat(c.next, c.Files)))
 	}
 	return out
 }
 
+// drift returns the state of one wanted config.
 func (c *Changes) drift(ch *Change) Drift {
 	switch {
 	case ch.verdict != nil:
@@ -67,61 +66,19 @@ func (c *Changes) drift(ch *Change) Drift {
 	case ch.Status != Missing && ch.old == "":
 		return Drift{Path: ch.Path, Slug: ch.config.Output.Slug, Config: ch.config, Text: ch.config.Content(nil)}
 	}
-	return c.driftAt(ch, found{sum: ch.old})
+	k := c.caseOf(ch, ch.old) // it is no export, or a stale file is in the way
+	k.State = k.stateByManifest()
+	return k.Drift
 }
 
-// driftAt returns the state of a config whose file is missing or has another text.
-func (c *Changes) driftAt(ch *Change, at found) Drift {
-	d := Drift{Path: ch.Path, Slug: ch.config.Output.Slug, Config: ch.config}
-	switch {
-	case at.sum == "" && ch.listed == nil:
-		d.State = NeverExported
-	case at.sum == "":
-		d.State = FileDeleted
-	default:
-		d.Text, _ = os.ReadFile(filepath.Join(c.want.Dir, ch.Path)) // Compare could read it
-		d.State = ch.state(d.Text, at.sum, c.past.Pending)
-	}
-	return d
-}
-
-// state returns the state of a config whose file has another text.
-func (ch *Change) state(text []byte, sum string, pending bool) State {
-	past := ch.listed
-	if past != nil && past.knows(sum) && past.data != "" && !pending { // it has the recorded data
-		if past.data == ch.config.DataSum() {
-			return InSync
-		}
-		return SourcesChanged
-	}
-	there, wanted := parse(text), parse(ch.config.Content(nil))
-	switch {
-	case there != nil && yamltree.Equal(there, wanted):
-		return InSync
-	case past == nil:
-		return Unrecorded
-	case past.knows(sum) || past.isOf(text, there):
-		return SourcesChanged
-	case *past == record{} || past.isOf(ch.config.Content(nil), wanted):
-		return FileEdited
-	}
-	return BothChanged
-}
-
-// isOf reports whether a config has the recorded data. A manifest without `version` has only the hash of the text.
-func (r *record) isOf(text []byte, config *yamltree.Node) bool {
-	plain := bytes.ReplaceAll(bundle.WithoutHeader(text), []byte("\r\n"), []byte("\n"))
-	return r.data == bundle.DataSum(config) || r.sum == bundle.Sum(text) || r.sum == bundle.Sum(plain)
-}
-
-// parse returns the data of a text, or nil.
+// parse returns the tree of a YAML text, or nil if the text is empty or invalid.
 func parse(text []byte) *yamltree.Node {
 	root, _ := yamltree.Parse(source.New("", text))
 	return root
 }
 
-// strays returns the configs in the directories of the wanted ones that are neither among tailor's files nor sources.
-func (c *Changes) strays(files []*Change) []Drift {
+// unlistedConfigs returns the configs that stand beside the wanted ones, and are neither among files nor sources.
+func (c *Changes) unlistedConfigs(files []*Change) []Drift {
 	root, err := os.OpenRoot(c.want.Dir)
 	if err != nil {
 		return nil
@@ -137,7 +94,7 @@ func (c *Changes) strays(files []*Change) []Drift {
 	for dir, model := range models {
 		like := sync.OnceValue(func() *yamltree.Node { return parse(model.Content(nil)) })
 		for _, name := range namesIn(root, dir) {
-			if name = path.Join(dir, name); !known[name] && c.mayStray(root, name) {
+			if name = path.Join(dir, name); !known[name] && c.mayBeUnlistedConfig(root, name) {
 				if text, _ := root.ReadFile(name); isConfig(parse(text), like()) && !source.New("", text).IsGenerated() {
 					out = append(out, Drift{Path: name, State: NoCell, Text: text})
 				}
@@ -148,8 +105,8 @@ func (c *Changes) strays(files []*Change) []Drift {
 	return out
 }
 
-// mayStray reports whether a file has the name of a config, and the workspace has no use for it.
-func (c *Changes) mayStray(root *os.Root, name string) bool {
+// mayBeUnlistedConfig reports whether a file is YAML, and neither a source nor the config of a skipped cell.
+func (c *Changes) mayBeUnlistedConfig(root *os.Root, name string) bool {
 	base := path.Base(name)
 	if !layout.IsYAML(base) || base[0] == '.' {
 		return false

@@ -6,18 +6,15 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"time"
 
 	"github.com/gofrs/flock"
 
+	"tailor/internal/dirlock"
 	"tailor/render/bundle"
 )
 
 // lockName is the name of the lock file in an output directory. It exists while a run writes.
 const lockName = bundle.Reserved + "lock"
-
-// retryLock is the time between two attempts to get a lock.
-const retryLock = 20 * time.Millisecond
 
 // Lock lets one run at a time write into a directory. It creates the directory if necessary, and waits while another
 // run holds the lock. waiting, if not nil, is called before that. release removes the lock, and the directory if it is
@@ -40,7 +37,7 @@ func Lock(ctx context.Context, dir string, waiting func()) (release func(), err 
 				waiting()
 				waiting = nil
 			}
-			ok, err = l.TryLockContext(ctx, retryLock)
+			ok, err = l.TryLockContext(ctx, dirlock.RetryDelay)
 		}
 		if ok && isThere(l) {
 			return func() {
@@ -72,17 +69,6 @@ func makeDir(dir string) error {
 			return err
 		}
 	}
-}
-
-// Turn lets one run at a time change a file in a directory. release ends the turn. It locks the directory itself, so no
-// lock file is left. It goes on without a lock if the file system has none, when ctx ends, and after patience: the
-// holder of the lock may wait for this run, as in `flock DIR COMMAND`.
-func Turn(ctx context.Context, dir string, patience time.Duration) (release func()) {
-	ctx, stop := context.WithTimeout(ctx, patience)
-	defer stop()
-	l := flock.New(dir, flock.SetFlag(os.O_RDONLY))
-	_, _ = l.TryLockContext(ctx, retryLock)
-	return func() { _ = l.Close() }
 }
 
 // isThere reports whether the locked file still exists under its name.

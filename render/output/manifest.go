@@ -133,7 +133,7 @@ func (c *comparison) damagedManifest(name string) diag.Diagnostic {
 	if source.New("", c.pastText()).Conflict().IsZero() {
 		what, help = " is not a valid manifest", "restore it, or "+help
 	}
-	if c.want.Command == "export" {
+	if c.committed {
 		help = "delete it with `" + shell.Join([]string{"rm", filepath.Join(c.want.Dir, bundle.ManifestName)}) +
 			"`, and export again; it need not be committed, so add it to `.gitignore`"
 	}
@@ -243,7 +243,7 @@ func (c *comparison) pastText() []byte {
 func (c *comparison) hasSameData(ctx context.Context) bool {
 	var text bytes.Buffer
 	var past, next any // all that JSON can say
-	return c.past.Command == "export" &&
+	return c.committed &&
 		bundle.StreamManifest(&text, c.want.Command, lines(ctx, c.next, false), nil) == nil &&
 		json.Unmarshal(c.pastText(), &past) == nil && json.Unmarshal(text.Bytes(), &next) == nil &&
 		reflect.DeepEqual(past, next)

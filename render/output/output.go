@@ -66,11 +66,14 @@ type Want struct {
 	// Hidden reports whether a sparse checkout hides a file, by its path in the workspace. Configs that were merged from
 	// such a file stay. It may be nil.
 	Hidden func(source string) bool
-	// Accept leaves an exported config as it is if it has the wanted data, whatever its layout and comments.
+	// Accept makes [Compare] leave an exported config as it is if it has the wanted data, whatever its layout and
+	// comments.
 	Accept bool
 	// Record changes only the manifest. A file with other data than is wanted stays, and then counts as edited.
 	Record bool
-	// Review decides about the exported configs that differ, where more is known than the manifest says. It may be nil.
+	// Review may change what [Compare] has decided about the exported configs that differ.
+	//
+	// Deprecated: Use [Inspect], and decide each case once.
 	Review func([]*Case)
 }
 

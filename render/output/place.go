@@ -80,12 +80,12 @@ func (c *Changes) place(ch *Change, dir *directory) error {
 // createConfig creates a config, with the mode of the file that it will replace. That of an exported config is the
 // user's to choose; a rendered one becomes private with its sources.
 func (c *Changes) createConfig(dir *directory, name string, ch *Change) error {
-	content := ch.ownText()
+	content := ch.customText()
 	if content == nil {
 		content = dir.content(ch.config)
 	}
 	withheld := ch.config.Withheld
-	if ch.info != nil && c.want.Command == "export" {
+	if ch.info != nil && c.committed {
 		withheld = 0
 	}
 	perm, fill := textLike(content, cmp.Or(ch.info, c.predecessors.of(ch)), withheld)

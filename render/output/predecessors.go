@@ -14,7 +14,7 @@ import (
 type predecessors map[string]fs.FileInfo
 
 func (c *Changes) findPredecessors() predecessors {
-	if c.want.Command != "export" || !slices.ContainsFunc(c.Files, func(ch *Change) bool { return ch.Status == Missing }) {
+	if !c.committed || !slices.ContainsFunc(c.Files, func(ch *Change) bool { return ch.Status == Missing }) {
 		return nil
 	}
 	all := predecessors{}

@@ -1,7 +1,6 @@
 package output
 
 import (
-	"bytes"
 	"cmp"
 	"io/fs"
 	"os"
@@ -36,20 +35,6 @@ func (c *comparison) edited(ch *Change, k *Case) {
 	}
 	c.warn(render.CodeEdited, ch.Path,
 		what+": exporting overwrites it, and keeps a copy as `"+CopyPath(c.want.Dir, ch.Path, k.Text)+"`", help)
-}
-
-// hasOwnComment reports whether a text has a line with a `#` that another text lacks.
-func hasOwnComment(text, other []byte) bool {
-	known := map[string]bool{}
-	for line := range bytes.Lines(other) {
-		known[string(bytes.TrimSpace(line))] = true
-	}
-	for line := range bytes.Lines(text) {
-		if bytes.ContainsRune(line, '#') && !known[string(bytes.TrimSpace(line))] {
-			return true
-		}
-	}
-	return false
 }
 
 // CopyPath returns where a directory keeps the copy of a file that is replaced. The name ends in a hash of the content:

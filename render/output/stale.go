@@ -140,10 +140,8 @@ func (c *comparison) stale(e bundle.Entry) *Change {
 		c.warn(render.CodeEditedStale, e.Path, "is no longer rendered, but was edited: it stays",
 			"remove it yourself when nobody needs it")
 	default:
-		ch.rescue = c.want.Command == "export" && e.Old != "" && at.sum != e.SHA256 // a person wrote it, see Accept
-		if c.want.Review != nil {
-			ch.rescue = slices.Contains(c.toCopy, e.Path)
-		}
+		isHandWritten := c.committed && e.Old != "" && at.sum != e.SHA256
+		ch.rescue = slices.Contains(c.toCopy, e.Path) || c.manifestOnly && isHandWritten
 		c.toRemove[e.Path], c.freed[e.Path] = true, true
 		addDirs(c.toRemove, e.Path)
 	}

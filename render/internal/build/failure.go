@@ -10,7 +10,7 @@ import (
 	"tailor/internal/diag"
 	"tailor/internal/ic"
 	"tailor/internal/subprocess"
-	"tailor/render/internal/task"
+	"tailor/render/internal/problem"
 )
 
 // codeFailed is a build that failed, or left no image.
@@ -34,7 +34,7 @@ func (b *builder) findProgram(ctx context.Context) bool {
 }
 
 func (b *builder) noProgram(message string) diag.Diagnostic {
-	return diag.New(task.CodeNoProgram, b.Program.Span, message,
+	return diag.New(problem.CodeNoProgram, b.Program.Span, message,
 		"install Image Customizer and name it with `--ic`, or run it in a container:\n"+b.ContainerHelp)
 }
 

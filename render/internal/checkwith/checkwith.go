@@ -12,21 +12,22 @@ import (
 
 	"tailor/internal/diag"
 	"tailor/internal/ic"
+	"tailor/internal/layout"
 	"tailor/internal/shell"
 	"tailor/internal/source"
 	"tailor/internal/subprocess"
 	"tailor/internal/work"
 	"tailor/render"
 	"tailor/render/bundle"
-	"tailor/render/internal/task"
+	"tailor/render/internal/problem"
 	"tailor/render/output"
 )
 
 // codeRefused is a config that the command of --with does not accept.
 const codeRefused diag.Code = "T0625"
 
-// Parse reads the command of --with. It returns nil if it is missing or wrong.
-func Parse(s *task.Run, with render.Arg) subprocess.Command {
+// Parse reads the command of --with. It returns nil if that is missing or wrong, and reports a wrong one.
+func Parse(with render.Arg, report *diag.Report) subprocess.Command {
 	text := with.Value
 	if text == "" {
 		return nil
@@ -40,7 +41,7 @@ func Parse(s *task.Run, with render.Arg) subprocess.Command {
 	}
 	cmd, err := subprocess.Parse(text)
 	if bad, ok := errors.AsType[*subprocess.ParseError](err); ok {
-		s.Misuse(with.Part(bad.Start, bad.End), bad.Message, bad.Help)
+		report.Add(problem.Usage(with.Part(bad.Start, bad.End), bad.Message, bad.Help))
 	}
 	return cmd
 }
@@ -51,15 +52,15 @@ func NoProgram(at source.Span, cmd subprocess.Command, err error) diag.Diagnosti
 	if errors.Is(err, exec.ErrNotFound) {
 		message = "cannot find the program `" + cmd[0] + "`"
 	}
-	return diag.New(task.CodeNoProgram, at, message, "install it, or write the path of a program that can be run")
+	return diag.New(problem.CodeNoProgram, at, message, "install it, or write the path of a program that can be run")
 }
 
 // Run writes the configs of a bundle into a temporary directory, runs the command of --with on each, and reports
 // those that it refuses. The error is that of an interrupt.
-func Run(ctx context.Context, s *task.Run, b *bundle.Bundle, cmd subprocess.Command, at source.Span) error {
+func Run(ctx context.Context, b *bundle.Bundle, cmd subprocess.Command, at source.Span, report *diag.Report) error {
 	dir, err := os.MkdirTemp("", "tailor-validate-")
 	if err != nil {
-		s.Report.Add(task.TemporaryFault(at, err))
+		report.Add(problem.TempDir(at, err))
 		return nil
 	}
 	defer os.RemoveAll(dir) //nolint:errcheck // nothing can be done about what cannot be removed
@@ -68,9 +69,9 @@ func Run(ctx context.Context, s *task.Run, b *bundle.Bundle, cmd subprocess.Comm
 	}
 	dir = filepath.Join(dir, "bundle")
 	files := &bundle.Bundle{Configs: b.Configs, Assets: b.Assets, FS: b.FS}
-	want := output.Want{Bundle: files, Dir: dir, Command: "render", Full: true}
+	want := output.Want{Bundle: files, Dir: dir, Command: string(layout.Render), Full: true}
 	changes, faults, err := output.CompareContext(ctx, want)
-	if err != nil || !s.OK(faults...) {
+	if report.Add(faults...); err != nil || report.HasErrors() {
 		return err
 	}
 	if err := changes.Apply(ctx, work.Begin(ctx, "writing")); err != nil {
@@ -80,7 +81,7 @@ func Run(ctx context.Context, s *task.Run, b *bundle.Bundle, cmd subprocess.Comm
 		return nil
 	}
 	if err := addStandIns(dir, b.Configs); err != nil {
-		s.Report.Add(task.TemporaryFault(at, err))
+		report.Add(problem.TempDir(at, err))
 		return nil
 	}
 	paths := make([]string, len(b.Configs))
@@ -96,9 +97,9 @@ func Run(ctx context.Context, s *task.Run, b *bundle.Bundle, cmd subprocess.Comm
 		said := strings.ReplaceAll(r.Output, dir+string(filepath.Separator), "")
 		switch slug := b.Configs[i].Output.Slug; {
 		case refused:
-			s.Report.AddIn(slug, refusal(cmd.Name(), b.Configs[i], said, exit.String())...)
+			report.AddIn(slug, refusal(cmd.Name(), b.Configs[i], said, exit.String())...)
 		case r.Err != nil:
-			s.Report.Add(NoProgram(at, cmd, r.Err))
+			report.Add(NoProgram(at, cmd, r.Err))
 		}
 	}
 	return nil

@@ -15,6 +15,8 @@ import (
 	"tailor/internal/revision"
 	"tailor/matrix"
 	"tailor/render"
+	"tailor/render/internal/load"
+	"tailor/render/internal/problem"
 )
 
 // words sorts the names on the line of `tailor diff` and `tailor affected` that select no cells.
@@ -30,14 +32,14 @@ type words struct {
 }
 
 // sortWords takes the names that select nothing from the line. With --from or --to all names select.
-func (s *Run) sortWords(ctx context.Context, c Options, takesFiles bool) words {
+func (s *Comparison) sortWords(ctx context.Context, c Range, takesFiles bool) words {
 	out := words{takesFiles: takesFiles}
-	if c.From.Value+c.To.Value != "" || len(s.Names) == 0 {
+	if c.From.Value+c.To.Value != "" || len(s.Selection.Names) == 0 {
 		return out
 	}
-	place, err := s.Find()
+	place, err := load.FindAround(s.Workspace, s.Printer)
 	if err != nil { // as is reported later, unless both sides are other workspaces
-		out.sides, s.Names = s.Names, nil
+		out.sides, s.Selection.Names = s.Selection.Names, nil
 		return out
 	}
 	w, err := render.OpenContext(ctx, place, render.OpenOptions{}, nil)
@@ -46,10 +48,10 @@ func (s *Run) sortWords(ctx context.Context, c Options, takesFiles bool) words {
 	}
 	defer w.Close()
 	repo, _ := s.repository(ctx, place.Dir)
-	s.Names = slices.DeleteFunc(slices.Clone(s.Names), func(word render.Arg) bool {
+	s.Selection.Names = slices.DeleteFunc(slices.Clone(s.Selection.Names), func(word render.Arg) bool {
 		return !out.selects(ctx, word, w, repo)
 	})
-	s.Names = out.withSlugs(s.Names, w)
+	s.Selection.Names = out.withSlugs(s.Selection.Names, w)
 	if len(out.unknown) > 0 && repo != nil {
 		out.refs, _ = repo.Names(ctx)
 	}
@@ -136,8 +138,8 @@ func (w words) setSides(from, to *Side) {
 	}
 	if len(ends) > 2 {
 		last := w.sides[len(w.sides)-1]
-		from.run.Misuse(last.Span, "`"+last.Value+"` is one too many to compare",
-			"name two revisions or directories, or one range")
+		from.run.Report.Add(problem.Usage(last.Span, "`"+last.Value+"` is one too many to compare",
+			"name two revisions or directories, or one range"))
 	}
 }
 

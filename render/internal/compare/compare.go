@@ -14,22 +14,43 @@ import (
 	"tailor/render"
 	"tailor/render/bundle"
 	"tailor/render/diff"
-	"tailor/render/internal/task"
+	"tailor/render/internal/load"
+	"tailor/render/internal/problem"
 )
 
-// Run is a call that may compare workspaces. Close it at the end.
-type Run struct {
-	*task.Run
+// Options say which workspace and cells a [Comparison] is about, and where its problems go.
+type Options struct {
+	// Workspace is the value of --manifest, and Set are those of --set.
+	Workspace render.Arg
+	Set       []render.Arg
+	// Selection selects the cells. Its Names may also be revisions, directories and files.
+	Selection render.Selection
+	// Origin is the place for errors about the call as a whole.
+	Origin source.Span
+	// Report gets the errors in the arguments. Each side has a report of its own, which [Comparison.Close] returns.
+	Report *diag.Report
+	// Printer prints Report. It is set up once the workspace is found.
+	Printer *diag.Printer
+}
+
+// Comparison has the sides that one command has rendered. Close it at the end.
+type Comparison struct {
+	Options
 
 	sides []*Side
 	repo  *revision.Repository // around the workspace, once it is needed
 }
 
-// Options name the sides. Without any, the names of the run may have them.
-type Options struct{ From, To render.Arg }
+// Range names the two sides. If both are empty, the names of the selection may have them.
+type Range struct{ From, To render.Arg }
+
+// Failed reports whether the arguments or one of the sides have errors.
+func (s *Comparison) Failed() bool {
+	return s.Report.HasErrors() || slices.ContainsFunc(s.sides, func(d *Side) bool { return d.report.HasErrors() })
+}
 
 // Close releases the revisions, and returns the diagnostics of each side.
-func (s *Run) Close() []diag.Part {
+func (s *Comparison) Close() []diag.Part {
 	parts := make([]diag.Part, len(s.sides))
 	for i, d := range s.sides {
 		if parts[i] = d.part(); d.tree != nil {
@@ -40,17 +61,18 @@ func (s *Run) Close() []diag.Part {
 }
 
 // Diff compares the selected cells of two sides, or two slugs if the selection has nothing else.
-func (s *Run) Diff(ctx context.Context, c Options) (*diff.Result, error) {
+func (s *Comparison) Diff(ctx context.Context, c Range) (*diff.Result, error) {
 	w := s.sortWords(ctx, c, false)
-	if w.slugs == 2 && len(s.Names) == 2 && len(w.sides)+len(s.Select)+len(s.Cells) == 0 {
+	if w.slugs == 2 && len(s.Selection.Names) == 2 && len(w.sides)+len(s.Selection.Select)+len(s.Selection.Slugs) == 0 {
 		d := s.newSide(c.To, false)
-		if err := d.read(ctx); err != nil || !s.OK(d.faults.All()...) {
+		err := d.read(ctx)
+		if s.Report.Add(d.faults.All()...); err != nil || s.Failed() {
 			return nil, err
 		}
-		return diff.Two(d.Side, s.Names[0].Value, s.Names[1].Value), nil
+		return diff.Two(d.Side, s.Selection.Names[0].Value, s.Selection.Names[1].Value), nil
 	}
 	from, to, err := s.compare(ctx, c, w)
-	if err != nil || !s.OK() {
+	if err != nil || s.Failed() {
 		return nil, err
 	}
 	return work.Await(ctx, "comparing", func() *diff.Result { return diff.Compare(from.Side, to.Side) })
@@ -63,13 +85,13 @@ type Effect struct {
 }
 
 // Affected returns the cells that differ between two sides, or that use the named files.
-func (s *Run) Affected(ctx context.Context, c Options) (*Effect, error) {
+func (s *Comparison) Affected(ctx context.Context, c Range) (*Effect, error) {
 	w := s.sortWords(ctx, c, true)
 	if len(w.files) > 0 {
 		return s.reached(ctx, w)
 	}
 	from, to, err := s.compare(ctx, c, w)
-	if err != nil || !s.OK() {
+	if err != nil || s.Failed() {
 		return nil, err
 	}
 	slugs, removed := diff.Affected(from.Cells, to.Cells)
@@ -77,34 +99,35 @@ func (s *Run) Affected(ctx context.Context, c Options) (*Effect, error) {
 }
 
 // Since renders a revision or a directory, and the working tree.
-func (s *Run) Since(ctx context.Context, past render.Arg) (from, to *Side, err error) {
-	return s.compare(ctx, Options{From: past}, words{})
+func (s *Comparison) Since(ctx context.Context, past render.Arg) (from, to *Side, err error) {
+	return s.compare(ctx, Range{From: past}, words{})
 }
 
 // reached returns the selected cells that use the named files.
-func (s *Run) reached(ctx context.Context, w words) (*Effect, error) {
+func (s *Comparison) reached(ctx context.Context, w words) (*Effect, error) {
 	for _, word := range w.sides {
-		s.Misuse(word.Span, "`"+word.Value+"` is not a file, but other names here are",
-			"name only files, or only revisions to compare with")
+		s.Report.Add(problem.Usage(word.Span, "`"+word.Value+"` is not a file, but other names here are",
+			"name only files, or only revisions to compare with"))
 	}
 	d := s.newSide(render.Arg{}, false)
-	if err := d.read(ctx); err != nil || !s.OK(w.explain(d.faults.All())...) {
+	err := d.read(ctx)
+	if s.Report.Add(w.explain(d.faults.All())...); err != nil || s.Failed() {
 		return nil, err
 	}
 	return &Effect{Slugs: diff.Reached(d.Cells, d.Place, w.files), OfFiles: true}, nil
 }
 
 // compare renders the sides that the options or words name, by default HEAD and the working tree.
-func (s *Run) compare(ctx context.Context, c Options, w words) (from, to *Side, err error) {
+func (s *Comparison) compare(ctx context.Context, c Range, w words) (from, to *Side, err error) {
 	from, to = s.newSide(c.From, true), s.newSide(c.To, false)
 	w.setSides(from, to)
 	if from.arg.Value == "" {
 		from.arg = render.Arg{Value: "HEAD", Span: s.Origin.File.Find("HEAD")}
 	}
 	if s.Workspace.Value != "" && from.isDir() && to.isDir() {
-		s.Misuse(s.Workspace.Span, "`--manifest` has no effect when two directories are compared", "leave it out")
+		s.Report.Add(problem.Usage(s.Workspace.Span, "`--manifest` has no effect when two directories are compared", "leave it out"))
 	}
-	if !s.OK() {
+	if s.Failed() {
 		return nil, nil, nil
 	}
 	if err := from.locate(ctx); err != nil {
@@ -153,29 +176,30 @@ func commonFaults(from, to *Side) []diag.Diagnostic {
 	return both
 }
 
-// KeepChanged leaves only the cells in a plan that are new or have another digest than in --changed-since.
-func (s *Run) KeepChanged(ctx context.Context, w *render.Workspace, plan *render.Plan) error {
-	from := s.newSide(s.ChangedSince, true)
+// KeepChanged leaves only the cells in a plan that are new or have another digest than in since, a revision or a
+// directory.
+func (s *Comparison) KeepChanged(ctx context.Context, plan *render.Plan, since render.Arg) error {
+	w, from := plan.Workspace(), s.newSide(since, true)
 	if err := from.locate(ctx); err != nil {
 		return err
 	}
-	o := bundle.Options{OutputDir: task.OutputDir(w), NoAssets: true, Conversions: true}
+	o := bundle.Options{OutputDir: load.OutputDir(w), NoAssets: true, Conversions: true}
 	now := s.asCommitted(ctx, w, &o)
-	cells, err := task.CellsOf(w, plan, o)
+	cells, err := load.Cells(plan, o)
 	if err == nil {
 		err = from.load(ctx, now)
 	}
-	from.forgive(&s.Report)
-	if err != nil || !s.OK() {
+	from.forgive(s.Report)
+	if err != nil || s.Failed() {
 		return err
 	}
 	affected, _ := diff.Affected(from.Cells, cells)
-	plan.Keep(task.Among(affected))
+	plan.Keep(load.SlugSet(affected))
 	return nil
 }
 
 // WorkingTree returns the side that is the working tree, if it was rendered.
-func (s *Run) WorkingTree() *Side {
+func (s *Comparison) WorkingTree() *Side {
 	for _, d := range s.sides {
 		if d.arg.Value == "" && d.Plan != nil {
 			return d
@@ -184,16 +208,16 @@ func (s *Run) WorkingTree() *Side {
 	return nil
 }
 
-// WarnOfIgnored calls [task.IgnoredIncludes] for all sides. A revision gets ignored files from the working tree, so
+// WarnOfIgnored calls [load.IgnoredIncludes] for all sides. A revision gets ignored files from the working tree, so
 // the change that stops using a secret shows it as the old value.
-func (s *Run) WarnOfIgnored(ctx context.Context, output string) {
+func (s *Comparison) WarnOfIgnored(ctx context.Context, output string) {
 	warned, off := map[string]bool{}, false
 	for _, d := range slices.Backward(s.sides) { // the newest side first
 		if d.Plan == nil {
 			continue
 		}
 		off = off || d.report.Off[render.CodeIgnoredInclude]
-		for _, warning := range task.IgnoredIncludes(ctx, d.Plan, output) {
+		for _, warning := range load.IgnoredIncludes(ctx, d.Plan, output) {
 			switch {
 			case off || warned[warning.Message]:
 			case d.past:
@@ -211,7 +235,7 @@ func (s *Run) WarnOfIgnored(ctx context.Context, output string) {
 func (d *Side) warnOfOldSecret(warning diag.Diagnostic) {
 	warning.Notes = nil
 	warning.Help = "the file is no longer included, but appears as the old value: do not publish this"
-	if d.run.Strict {
+	if d.run.Report.Strict {
 		warning.Severity = diag.Error
 		d.report.Add(warning)
 		return

@@ -16,7 +16,8 @@ import (
 	"tailor/internal/view"
 	"tailor/internal/work"
 	"tailor/render"
-	"tailor/render/internal/task"
+	"tailor/render/internal/load"
+	"tailor/render/internal/problem"
 )
 
 // The codes of revisions: see docs/errors.md.
@@ -77,7 +78,7 @@ func (d *Side) isRevision(ctx context.Context) bool {
 	if strings.HasPrefix(name, ".") || strings.HasSuffix(name, "/") || filepath.IsAbs(name) {
 		return false
 	}
-	place, _ := d.run.Find()
+	place, _ := load.FindAround(d.run.Workspace, d.run.Printer)
 	repo, _ := revision.Find(ctx, cmp.Or(place.Dir, "."))
 	return isRevision(ctx, repo, name)
 }
@@ -115,7 +116,7 @@ func (d *Side) revisionFault(err error) {
 		d.fault(codeGit, "`git "+failed.Command+"` failed for "+name, "fix what git says, and run tailor again",
 			"git says: "+failed.Message)
 	default:
-		d.run.Report.Add(task.TemporaryFault(d.arg.Span, err))
+		d.run.Report.Add(problem.TempDir(d.arg.Span, err))
 	}
 }
 
@@ -174,7 +175,7 @@ func (d *Side) forgive(now *diag.Report) {
 }
 
 // repository finds the repository around the workspace of the run, once.
-func (s *Run) repository(ctx context.Context, dir string) (_ *revision.Repository, err error) {
+func (s *Comparison) repository(ctx context.Context, dir string) (_ *revision.Repository, err error) {
 	if s.repo == nil {
 		s.repo, err = revision.Find(ctx, dir)
 	}

@@ -10,10 +10,11 @@ import (
 	"tailor/internal/relpath"
 	"tailor/internal/revision"
 	"tailor/internal/view"
+	"tailor/internal/work"
 	"tailor/render"
 	"tailor/render/bundle"
 	"tailor/render/diff"
-	"tailor/render/internal/task"
+	"tailor/render/internal/load"
 )
 
 // Side is one of two workspaces that are compared. It may have no workspace: then it has no cells.
@@ -23,7 +24,7 @@ type Side struct {
 	Place render.Place
 	Plan  *render.Plan
 
-	run  *Run
+	run  *Comparison
 	arg  render.Arg // a directory or a revision; "" is the working tree
 	past bool       // its warnings are not printed
 
@@ -41,9 +42,9 @@ type Side struct {
 }
 
 // newSide adds the side that an argument names to the run.
-func (s *Run) newSide(arg render.Arg, past bool) *Side {
-	d := &Side{run: s, arg: arg, past: past, printer: s.Printer}
-	s.sides, s.Compared = append(s.sides, d), append(s.Compared, &d.report)
+func (s *Comparison) newSide(arg render.Arg, past bool) *Side {
+	d := &Side{run: s, arg: arg, past: past, printer: *s.Printer}
+	s.sides = append(s.sides, d)
 	return d
 }
 
@@ -75,7 +76,7 @@ func (d *Side) load(ctx context.Context, now *checkout) error {
 	}
 	files := d.tree.In(nil, nil)
 	if now != nil {
-		files, d.tree.KeepLineEnds = task.CheckedOut(now.w, now.tree, d.tree), true
+		files, d.tree.KeepLineEnds = load.CheckedOut(now.w, now.tree, d.tree), true
 	}
 	err := d.render(ctx, files, files)
 	if failure := d.tree.Err(); failure != nil {
@@ -85,7 +86,7 @@ func (d *Side) load(ctx context.Context, now *checkout) error {
 	}
 	d.warnOfSubmodules()
 	if now != nil {
-		isHidden := task.HiddenIn(ctx, now.w)
+		isHidden := load.HiddenIn(ctx, now.w)
 		d.Cells = slices.DeleteFunc(d.Cells, func(c diff.Cell) bool { return isHidden(c.Cell.Image.Path) })
 	}
 	return err
@@ -93,14 +94,15 @@ func (d *Side) load(ctx context.Context, now *checkout) error {
 
 // render renders the side in a view, or on the disk if that is nil.
 func (d *Side) render(ctx context.Context, files view.View, git bundle.Git) error {
-	d.report = diag.Report{Strict: d.run.Strict && !d.past, Off: map[diag.Code]bool{}}
-	w, err := d.run.Open(ctx, d.Place, files, &d.report)
+	d.report = diag.Report{Strict: d.run.Report.Strict && !d.past, Off: map[diag.Code]bool{}}
+	selection := d.run.Selection
+	work.Begin(ctx, "reading")
+	w, err := render.OpenContext(ctx, d.Place, render.OpenOptions{For: selection, View: files, Set: d.run.Set}, &d.report)
 	if err != nil {
 		return err
 	}
 	defer w.Close()
 	d.Path, d.Source = d.printer.Path, w.File
-	selection := d.run.Selection()
 	selection.Partial, selection.Faults = true, &d.faults
 	d.Plan = w.Plan(selection)
 	if w.Settings.NoAssets { // as when it is rendered, there are no warnings about them
@@ -108,12 +110,12 @@ func (d *Side) render(ctx context.Context, files view.View, git bundle.Git) erro
 			d.report.Off[code] = true
 		}
 	}
-	o := bundle.Options{OutputDir: task.OutputDir(w), AllowMissing: true, Trees: true, Conversions: true, Git: git}
+	o := bundle.Options{OutputDir: load.OutputDir(w), AllowMissing: true, Trees: true, Conversions: true, Git: git}
 	if git == nil {
-		d.report.Add(task.Unfinished(d.Place, d.printer)...)
+		d.report.Add(load.Unfinished(d.Place, d.printer)...)
 		d.checkout = d.run.asCommitted(ctx, w, &o)
 	}
-	d.Cells, err = task.CellsOf(w, d.Plan, o)
+	d.Cells, err = load.Cells(d.Plan, o)
 	return cmp.Or(err, ctx.Err())
 }
 
@@ -122,7 +124,7 @@ func (d *Side) find(ctx context.Context) (render.Place, error) {
 	name := d.arg.Value
 	switch {
 	case !d.isDir():
-		place, err := task.FindAround(d.run.Workspace, &d.printer)
+		place, err := load.FindAround(d.run.Workspace, &d.printer)
 		if err == nil && name != "" {
 			place = d.checkOut(ctx, place)
 		}
@@ -132,7 +134,7 @@ func (d *Side) find(ctx context.Context) (render.Place, error) {
 			"write `./"+name+"` for the directory, or `"+name+"~0` for the revision")
 		return render.Place{}, nil
 	}
-	return task.FindNamed(d.arg, &d.printer)
+	return load.FindNamed(d.arg, &d.printer)
 }
 
 // part returns the diagnostics of the side for printing.

@@ -12,7 +12,7 @@ import (
 func (r *Review) byRecord(f *Finding) bool {
 	last := r.record.current(f.Path, f.Recorded)
 	if last == nil {
-		return f.Config == nil && f.Recorded == "" && !r.isCheck && r.record.isCurrent() // the last export has seen it
+		return f.Config == nil && f.Recorded == "" && r.purpose != ForCheck && r.record.isCurrent() // the last export has seen it
 	}
 	switch doubt := r.history.unfinished(f); {
 	case last.Absorbed && len(r.history.heads()) == 1:

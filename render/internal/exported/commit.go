@@ -15,7 +15,7 @@ import (
 	"tailor/internal/yamltree"
 	"tailor/render"
 	"tailor/render/bundle"
-	"tailor/render/internal/task"
+	"tailor/render/internal/load"
 )
 
 // at returns a followed config in a commit.
@@ -84,7 +84,7 @@ func (h *history) narrowed(marker []byte, images []string) []byte {
 // render is readSources with one text of tailor.yaml. It returns false after an error.
 func (h *history) render(marker []byte, versions map[string]*version) bool {
 	place := render.Place{Dir: h.root, Marker: h.w.Marker(), Standalone: h.w.Marker() == layout.Image}
-	o := render.OpenOptions{Edited: map[string][]byte{place.Marker: marker}, View: task.CheckedOut(h.w, h.now, h.tree)}
+	o := render.OpenOptions{Edited: map[string][]byte{place.Marker: marker}, View: load.CheckedOut(h.w, h.now, h.tree)}
 	w, err := render.OpenContext(h.ctx, place, o, nil)
 	if err != nil {
 		return false

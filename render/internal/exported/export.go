@@ -14,34 +14,31 @@ import (
 	"tailor/render/output"
 )
 
-// Export returns the review of `tailor export`, for [output.Want]. With force, the sources win everywhere.
-func (r *Review) Export(force bool) func([]*output.Case) {
-	return func(cases []*output.Case) {
-		r.Judge(cases)
-		keep := r.w.Settings.KeepEdits && !force
-		var missing []string
-		for _, k := range cases {
-			switch f := r.findings[k.Path]; {
-			case k.Config == nil:
-				r.prune(f, keep, force)
-			case k.Text == nil:
-				missing = append(missing, k.Path)
-			case k.State == output.Unrecorded && !force:
-				f.Objection = r.question(r.groupOf(f), output.CodeForeign)
-			case keep && (k.State == output.FileEdited || k.State == output.BothChanged):
-				f.Objection = r.unabsorbed(f)
-			default:
-				r.replace(f)
-				if !force {
-					f.Objection = r.overruled(f)
-				}
+// planExport decides what an export does with each judged config. With force, the sources win everywhere.
+func (r *Review) planExport(cases []*output.Case, force bool) {
+	keep := r.w.Settings.KeepEdits && !force
+	var missing []string
+	for _, k := range cases {
+		switch f := r.findings[k.Path]; {
+		case k.Config == nil:
+			r.prune(f, keep, force)
+		case k.Text == nil:
+			missing = append(missing, k.Path)
+		case k.State == output.Unrecorded && !force:
+			f.Objection = r.question(r.groupOf(f), output.CodeForeign)
+		case keep && (k.State == output.FileEdited || k.State == output.BothChanged):
+			f.Objection = r.unabsorbed(f)
+		default:
+			r.replace(f)
+			if !force {
+				f.Objection = r.overruled(f)
 			}
 		}
-		r.followRenames(cases, missing)
-		if keep {
-			for _, f := range r.deletedByCommit(missing) {
-				f.Objection = r.deletion(f)
-			}
+	}
+	r.followRenames(cases, missing)
+	if keep {
+		for _, f := range r.deletedByCommit(missing) {
+			f.Objection = r.deletion(f)
 		}
 	}
 }
@@ -103,18 +100,20 @@ func (r *Review) Merged(f *Finding) []byte {
 	return r.rewrite(f, f.doc, f.merged)
 }
 
-// Absorbed returns the review of a command that has changed the sources, for [output.Want]. texts has new texts for
-// some configs, by their paths; all others stay.
-func (r *Review) Absorbed(texts map[string][]byte) func([]*output.Case) {
-	judged := r.findings
-	return func(cases []*output.Case) {
-		r.findings = make(map[string]*Finding, len(cases))
-		for _, k := range cases {
-			r.findings[k.Path] = &Finding{Case: k}
-			if text := texts[k.Path]; text != nil && bytes.Equal(k.Text, judged[k.Path].Text) {
-				k.State, k.Next, k.Copy = output.SourcesChanged, text, r.Loses(filepath.Join(r.dir, k.Path), k.Text, text)
-				r.findings[k.Path].announced = true
-			}
+// SourcesWritten switches a review from [ForAbsorb] to [ForRecord]. merged has the new texts of the configs whose
+// sources had changed too, by their paths. All other files are left as they are.
+func (r *Review) SourcesWritten(merged map[string][]byte) {
+	r.purpose, r.merged, r.chosen = ForRecord, merged, r.findings
+}
+
+// planRecord gives the merged texts to their configs, unless a file was saved again after absorb read it.
+func (r *Review) planRecord(cases []*output.Case) {
+	r.findings = make(map[string]*Finding, len(cases))
+	for _, k := range cases {
+		f := r.newFinding(k)
+		if text := r.merged[k.Path]; text != nil && bytes.Equal(k.Text, r.chosen[k.Path].Text) {
+			k.State, k.Next, k.Copy = output.SourcesChanged, text, r.Loses(filepath.Join(r.dir, k.Path), k.Text, text)
+			f.announced = true
 		}
 	}
 }

@@ -15,10 +15,8 @@
 package exported
 
 import (
-	"bytes"
 	"context"
 	"path/filepath"
-	"slices"
 
 	"tailor/internal/diag"
 	"tailor/internal/source"
@@ -39,7 +37,10 @@ type Review struct {
 	findings map[string]*Finding
 	groups   map[string][]*Finding              // those with the same question, once one is asked
 	comments map[*source.File]yamledit.Comments // of sources
-	isCheck  bool                               // the verdict must be that of a clone, which has no record
+	purpose  Purpose
+	// merged has the new texts of absorbed configs, and chosen the findings from which they were made. Both are by path.
+	merged map[string][]byte
+	chosen map[string]*Finding
 
 	// Flags are added to each command that a message suggests.
 	Flags []string
@@ -66,12 +67,42 @@ type Finding struct {
 	isCutOff  bool   // a shallow clone ends before the history answers
 }
 
-// New returns the review of an export with some options.
-func New(ctx context.Context, w *render.Workspace, o bundle.Options) *Review {
+// Purpose says what a [Review] does with its verdicts.
+type Purpose int
+
+// The purposes.
+const (
+	ForExport Purpose = iota // overwrite or protect each config
+	ForCheck                 // find the questions that need a person; the verdict is that of a fresh clone
+	ForAbsorb                // only say who changed what
+	ForRecord                // note that the configs agree with the sources, after absorb or import
+)
+
+// New returns the review of the export that o describes.
+func New(ctx context.Context, w *render.Workspace, o bundle.Options, purpose Purpose) *Review {
 	return &Review{
-		w: w, dir: o.OutputDir, record: recordOf(o.OutputDir), history: newHistory(ctx, w, o),
+		w: w, purpose: purpose, dir: o.OutputDir, record: recordOf(o.OutputDir), history: newHistory(ctx, w, o),
 		comments: map[*source.File]yamledit.Comments{},
 	}
+}
+
+// Compare is [output.CompareContext] for exported configs: it reads the directory, judges each config that differs, and
+// returns the changes that follow.
+func (r *Review) Compare(ctx context.Context, want output.Want) (*output.Changes, []diag.Diagnostic, error) {
+	inspection := output.Inspect(ctx, want)
+	switch cases := inspection.Cases; r.purpose {
+	case ForExport:
+		r.judge(cases)
+		r.planExport(cases, want.Force)
+	case ForCheck:
+		r.judge(cases)
+		r.findQuestions(cases, want.Configs)
+	case ForAbsorb:
+		r.judge(cases)
+	case ForRecord:
+		r.planRecord(cases)
+	}
+	return inspection.Changes(ctx)
 }
 
 // Close ends git.
@@ -80,79 +111,9 @@ func (r *Review) Close() { r.history.close() }
 // Of returns the finding about a path in the directory, or nil.
 func (r *Review) Of(name string) *Finding { return r.findings[name] }
 
-// Judge corrects the states of cases, for [output.Want].
-func (r *Review) Judge(cases []*output.Case) {
-	r.findings, r.groups = make(map[string]*Finding, len(cases)), nil
-	var open []*Finding
-	for _, k := range cases {
-		f := &Finding{Case: k}
-		r.findings[k.Path] = f
-		if k.State != output.InSync && k.Text != nil && !r.IsSkipped(k.Drift) && !r.byRecord(f) {
-			open = append(open, f)
-		}
-	}
-	r.history.follow(open)
-	open = slices.DeleteFunc(open, r.isAsCommitted)
-	r.history.follow(open)
-	for _, f := range open {
-		if f.Config == nil {
-			r.judgeOrphan(f)
-		} else {
-			r.merge(f, r.pastOf(f))
-			f.Printed = f.Printed || r.history.hasPrinted(f.Path, f.Text)
-		}
-	}
-}
-
 // IsSkipped reports whether a config that seems to have no cell is that of a skipped one.
 func (r *Review) IsSkipped(d output.Drift) bool {
 	return d.State == output.NoCell && r.Skipped != nil && r.Skipped(r.w.Slug(filepath.Join(r.dir, d.Path)))
-}
-
-// isAsCommitted judges a config that is as HEAD has it and prints it, and reports whether it is one. That spares
-// parsing most configs, and looking for them in earlier commits.
-func (r *Review) isAsCommitted(f *Finding) bool {
-	heads := r.history.heads()
-	if f.Config == nil || f.absorbed != nil || len(heads) != 1 || r.history.operation != "" {
-		return false
-	}
-	v := r.history.at(heads[0], f.Path)
-	if v.sources == nil || !bytes.Equal(v.text, f.Text) {
-		return false
-	}
-	if printed := v.prints(f.Text); printed || yamltree.Equal(v.config(), v.sources) {
-		f.State, f.Printed = output.SourcesChanged, f.Printed || printed
-		return true
-	}
-	return false
-}
-
-// merge finds the differences of a config, and gives it the state that they make.
-func (r *Review) merge(f *Finding, past threeway.Past) {
-	if !r.read(f) {
-		return
-	}
-	f.merged, f.Differences = threeway.Merge(f.doc.Root, f.sources, func(part threeway.Part) threeway.Agreement {
-		old := past(part)
-		switch {
-		case old.Known:
-		case f.State == output.SourcesChanged: // so the manifest says
-			old.Value, old.Known = part(f.doc.Root), true
-		default:
-			old.Value, old.Known = part(f.sources), f.State == output.FileEdited
-		}
-		return old
-	})
-	f.isCutOff = f.isCutOff && len(f.undecided()) > 0
-	switch all := len(f.Differences); {
-	case len(threeway.By(f.Differences, threeway.Unknown)) > 0: // the manifest has said all that is known
-	case len(threeway.By(f.Differences, threeway.Sources)) == all:
-		f.State = output.SourcesChanged
-	case len(threeway.By(f.Differences, threeway.Config)) == all:
-		f.State = output.FileEdited
-	default:
-		f.State = output.BothChanged
-	}
 }
 
 // read parses a config and renders its sources, once. It returns false if the file is no map.

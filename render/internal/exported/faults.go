@@ -12,7 +12,7 @@ import (
 	"tailor/internal/shell"
 	"tailor/internal/source"
 	"tailor/internal/threeway"
-	"tailor/render/internal/task"
+	"tailor/render/internal/load"
 	"tailor/render/output"
 )
 
@@ -27,7 +27,7 @@ const mostShown = 5
 
 // command returns a command line of tailor for this directory.
 func (r *Review) command(words ...string) string {
-	if r.history.options.Flat && r.dir != task.FromRoot(r.w, r.w.Settings.ExportDir) {
+	if r.history.options.Flat && r.dir != load.FromRoot(r.w, r.w.Settings.ExportDir) {
 		words = append(words, "-o", r.dir)
 	}
 	return "tailor " + shell.Join(append(words, r.Flags...))

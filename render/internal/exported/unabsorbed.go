@@ -40,9 +40,9 @@ func Unabsorbed(ctx context.Context, w *render.Workspace, o bundle.Options, conf
 	if len(cases) == 0 {
 		return ""
 	}
-	r := New(ctx, w, o)
+	r := New(ctx, w, o, ForAbsorb)
 	defer r.Close()
-	r.Judge(cases)
+	r.judge(cases)
 	var files []string
 	for _, k := range cases {
 		if k.State == output.FileEdited || k.State == output.BothChanged {
@@ -59,7 +59,7 @@ func Unabsorbed(ctx context.Context, w *render.Workspace, o bundle.Options, conf
 // caseOf returns the case of a config whose file has other data than its sources and than the manifest, or nil.
 func caseOf(c *bundle.Config, o bundle.Options, recorded func() map[string]bundle.Entry) *output.Case {
 	k := &output.Case{Image: c.Cell.Image.Name}
-	k.Drift = output.Drift{Path: pathIn(o, c.Rendering), State: output.Unrecorded, Slug: c.Output.Slug, Config: c}
+	k.Drift = output.Drift{Path: pathIn(o, c.Rendering), Slug: c.Output.Slug, Config: c}
 	file := filepath.Join(o.OutputDir, k.Path)
 	if info, err := os.Lstat(file); err == nil && info.Mode().IsRegular() && info.Size() <= yamltree.MaxFile {
 		k.Text, _ = os.ReadFile(file)
@@ -73,7 +73,8 @@ func caseOf(c *bundle.Config, o bundle.Options, recorded func() map[string]bundl
 	}
 	there := parse(k.Text)
 	if past.ConfigEntry != nil {
-		k.Recorded, k.State = past.Data, output.BothChanged
+		k.Recorded = past.Data
+		k.Evidence = output.Evidence{Listed: true, FileDiffers: true, SourcesDiffer: past.Data != c.DataSum()}
 	}
 	if there != nil &&
 		(bundle.DataSum(there) == k.Recorded || yamltree.Equal(there, cmp.Or(c.Config, parse(c.Content(nil))))) {

@@ -18,29 +18,28 @@ import (
 	"tailor/render"
 	"tailor/render/internal/edit/changeset"
 	"tailor/render/internal/edit/prove"
-	"tailor/render/internal/task"
+	"tailor/render/internal/problem"
 	"tailor/render/scaffold"
 )
 
 // addition is the state of `tailor add`.
 type addition struct {
-	*task.Run
-
-	set   *changeset.Set
-	out   *strings.Builder
-	steps [][]string
-	notes string // of the proof
-	w     *render.Workspace
-	found diag.Report // the errors of the workspace before the addition
-	words []render.Arg
+	report *diag.Report
+	set    *changeset.Set
+	out    *strings.Builder
+	steps  [][]string
+	notes  string // of the proof
+	w      *render.Workspace
+	found  diag.Report // the errors of the workspace before the addition
+	words  []render.Arg
 }
 
 // Run puts an addition into a set, and proves it. It returns what to tell the user, and commands to run next, each with
 // its purpose.
 func Run(
-	ctx context.Context, s *task.Run, set *changeset.Set, kind render.Arg, words []render.Arg,
+	ctx context.Context, set *changeset.Set, kind render.Arg, words []render.Arg, report *diag.Report,
 ) (text string, next [][]string, err error) {
-	a := &addition{Run: s, set: set, out: &strings.Builder{}, words: words}
+	a := &addition{report: report, set: set, out: &strings.Builder{}, words: words}
 	// Errors elsewhere in the workspace do not stop an addition: it may fix them.
 	if a.w, err = set.Open(ctx, &a.found); err != nil {
 		return "", nil, err
@@ -59,7 +58,7 @@ func (a *addition) add(ctx context.Context, what render.Arg) error {
 		img = a.target()
 	}
 	switch {
-	case !a.OK():
+	case a.report.HasErrors():
 		return nil
 	case kind == "image" && len(a.words) == 1:
 		return a.image(ctx)
@@ -73,10 +72,10 @@ func (a *addition) add(ctx context.Context, what render.Arg) error {
 		"fragment": {"an axis with a value", "[IMAGE] AXIS=VALUE[,VALUE]..."},
 	}[kind]
 	if takes == nil {
-		a.Misuse(what.Span, "cannot add `"+kind+"`", "write `image`, `axis` or `fragment`")
+		a.report.Add(problem.Usage(what.Span, "cannot add `"+kind+"`", "write `image`, `axis` or `fragment`"))
 		return nil
 	}
-	a.Misuse(what.Span, "`tailor add "+kind+"` takes "+takes[0], "write `tailor add "+kind+" "+takes[1]+"`")
+	a.report.Add(problem.Usage(what.Span, "`tailor add "+kind+"` takes "+takes[0], "write `tailor add "+kind+" "+takes[1]+"`"))
 	return nil
 }
 
@@ -85,7 +84,7 @@ func (a *addition) add(ctx context.Context, what render.Arg) error {
 func (a *addition) create(
 	ctx context.Context, renewed *render.Image, edit *scaffold.Edit, files ...scaffold.File,
 ) error {
-	if !a.OK() {
+	if a.report.HasErrors() {
 		return nil
 	}
 	if err := scaffold.Stage(a.set, files, edit); err != nil {
@@ -109,7 +108,7 @@ func (a *addition) needs(file string, but ...diag.Code) {
 	for _, d := range a.found.All() {
 		concerns := func(l diag.Label) bool { return !l.Span.IsZero() && l.Span.File.Path == file }
 		if d.Severity == diag.Error && slices.ContainsFunc(d.Labels, concerns) && !slices.Contains(but, d.Code) {
-			a.Report.Add(d)
+			a.report.Add(d)
 		}
 	}
 }
@@ -117,7 +116,7 @@ func (a *addition) needs(file string, but ...diag.Code) {
 // target removes the image from the words and returns it. If there is only one image, the words need not name it.
 func (a *addition) target() *render.Image {
 	a.needs(a.w.Marker())
-	if !a.OK() || len(a.words) == 0 {
+	if a.report.HasErrors() || len(a.words) == 0 {
 		return nil
 	}
 	name := a.words[0]
@@ -128,14 +127,14 @@ func (a *addition) target() *render.Image {
 	case len(a.w.Images) == 1:
 		img = a.w.Images[0]
 	case a.found.Errors() > 0:
-		a.Report.Add(a.found.All()...) // the image may exist and have errors
+		a.report.Add(a.found.All()...) // the image may exist and have errors
 		return nil
 	default:
 		var names []string
 		for _, img := range a.w.Images {
 			names = append(names, img.Name)
 		}
-		a.Report.Add(diag.New(render.CodeUnknownName, name.Span, "unknown image `"+name.Value+"`",
+		a.report.Add(diag.New(render.CodeUnknownName, name.Span, "unknown image `"+name.Value+"`",
 			diag.Suggest(name.Value, names, "name the image first: "+diag.Either(names))))
 		return nil
 	}
@@ -148,23 +147,23 @@ func (a *addition) image(ctx context.Context) error {
 	name := a.words[0]
 	a.needs(a.w.Marker(), render.CodeNoImages, render.CodeNoMember)
 	list, faults := a.w.CanAdd(name)
-	a.CheckPlace(name, cmp.Or(a.w.Settings.OutputDir, layout.DefaultOutput))
-	if !a.OK(faults...) {
+	a.report.Add(problem.ImageInOutputDir(name, cmp.Or(a.w.Settings.OutputDir, layout.DefaultOutput))...)
+	if a.report.Add(faults...); a.report.HasErrors() {
 		return nil
 	}
 	var edit *scaffold.Edit
 	if list.File != nil {
 		edit = scaffold.Member(list, name.Value)
 		_, faults = edit.After()
-		a.Report.Add(faults...)
+		a.report.Add(faults...)
 	}
 	file := scaffold.Image(name.Value)
-	if err := a.create(ctx, nil, edit, file); err != nil || !a.OK() {
+	if err := a.create(ctx, nil, edit, file); err != nil || a.report.HasErrors() {
 		return err
 	}
-	fmt.Fprintln(a.out, "created "+a.Shown(file.Path))
+	fmt.Fprintln(a.out, "created "+a.set.Shown(file.Path))
 	if edit != nil {
-		fmt.Fprintln(a.out, "added `"+name.Value+"` to `images.members` of "+a.Shown(a.w.Marker()))
+		fmt.Fprintln(a.out, "added `"+name.Value+"` to `images.members` of "+a.set.Shown(a.w.Marker()))
 	}
 	a.next(
 		[]string{"tailor render " + name.Value, "write its config"},
@@ -175,20 +174,20 @@ func (a *addition) image(ctx context.Context) error {
 // fragment adds a fragment to an image.
 func (a *addition) fragment(ctx context.Context, img *render.Image) error {
 	fragment, faults := a.w.NewFragment(img, a.words)
-	if !a.OK(faults...) {
+	if a.report.Add(faults...); a.report.HasErrors() {
 		return nil
 	}
 	for _, other := range img.Fragments {
 		if other.Path != fragment.Path && fragments.SameCondition(other, fragment) {
-			a.Report.Add(diag.New(scaffold.CodeThere, source.NewPath(path.Join(img.Dir, other.Path)).Whole(),
+			a.report.Add(diag.New(scaffold.CodeThere, source.NewPath(path.Join(img.Dir, other.Path)).Whole(),
 				"`"+other.Path+"` applies to the same cells as `"+fragment.Path+"` would", "write into the file that is there"))
 		}
 	}
 	file := scaffold.Fragment(img.Dir, fragment)
-	if err := a.create(ctx, nil, nil, file); err != nil || !a.OK() {
+	if err := a.create(ctx, nil, nil, file); err != nil || a.report.HasErrors() {
 		return err
 	}
-	fmt.Fprintln(a.out, "created "+a.Shown(file.Path))
+	fmt.Fprintln(a.out, "created "+a.set.Shown(file.Path))
 	if fragment.Feature != "" && fragment.FeatureAt < 0 {
 		fmt.Fprintf(a.out, "it applies when `features:` of `%s` lists `%s`\n", img.Name, fragment.Feature)
 	} else {

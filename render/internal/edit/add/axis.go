@@ -8,9 +8,10 @@ import (
 	"strings"
 
 	"tailor/internal/diag"
+	"tailor/internal/source"
 	"tailor/matrix"
 	"tailor/render"
-	"tailor/render/internal/task"
+	"tailor/render/internal/load"
 	"tailor/render/jobs"
 	"tailor/render/scaffold"
 )
@@ -20,15 +21,16 @@ func (a *addition) axis(ctx context.Context, img *render.Image) error {
 	axis, values := a.words[0], a.words[1:]
 	_, known := img.Matrix.Axis(axis.Value)
 	if !known && len(values) > 1 && diag.Nearest(axis.Value, []string{img.Name}) != "" {
-		a.Report.Add(diag.New(render.CodeUnknownName, axis.Span, "unknown image `"+axis.Value+"`",
+		a.report.Add(diag.New(render.CodeUnknownName, axis.Span, "unknown image `"+axis.Value+"`",
 			"did you mean `"+img.Name+"`? For an axis of this name write `tailor add axis "+img.Name+" "+axis.Value+" ...`"))
 		return nil
 	}
-	if !a.OK(img.CheckAxis(axis, values)...) {
+	if a.report.Add(img.CheckAxis(axis, values)...); a.report.HasErrors() {
 		return nil
 	}
-	edit := scaffold.Axis(a.w.Definition(img), axis.Value, task.Texts(values))
-	if _, faults := edit.After(); !a.OK(faults...) {
+	edit := scaffold.Axis(a.w.Definition(img), axis.Value, source.Values(values))
+	_, faults := edit.After()
+	if a.report.Add(faults...); a.report.HasErrors() {
 		return nil
 	}
 	before, renewed := slugsOf(a.w, img), img
@@ -49,7 +51,7 @@ func (a *addition) axis(ctx context.Context, img *render.Image) error {
 	if known {
 		format = "%s: axis `%s` of `%s` also has %s now\n"
 	}
-	fmt.Fprintf(a.out, format, a.Shown(edit.Path()), axis.Value, img.Name, diag.List(task.Texts(values)))
+	fmt.Fprintf(a.out, format, a.set.Shown(edit.Path()), axis.Value, img.Name, diag.List(source.Values(values)))
 	if len(before) > 0 && len(now) > 0 { // otherwise they are not known
 		fmt.Fprintln(a.out, slugChange(before, now))
 	}
@@ -69,7 +71,7 @@ func (a *addition) inherited(img *render.Image, added matrix.Selector) {
 		applies := func(c matrix.Cell) bool { return added.Match(c, "") && f.Matches(c) }
 		_, namesAxis := matrix.Matrix(f.When).Axis(added[0].Name)
 		if namesAxis && strings.Contains(f.Path, "!") && slices.ContainsFunc(img.Cells, applies) {
-			fmt.Fprintf(a.out, "the new cells inherit %s (%s)\n", a.Shown(path.Join(img.Dir, f.Path)), f.Reason())
+			fmt.Fprintf(a.out, "the new cells inherit %s (%s)\n", a.set.Shown(path.Join(img.Dir, f.Path)), f.Reason())
 		}
 	}
 }
@@ -89,8 +91,8 @@ func slugsOf(w *render.Workspace, img *render.Image) []string {
 
 // slugChange says which slugs disappear and which are new.
 func slugChange(before, now []string) string {
-	gone := slices.DeleteFunc(slices.Clone(before), task.Among(now))
-	fresh := slices.DeleteFunc(slices.Clone(now), task.Among(before))
+	gone := slices.DeleteFunc(slices.Clone(before), load.SlugSet(now))
+	fresh := slices.DeleteFunc(slices.Clone(now), load.SlugSet(before))
 	switch {
 	case len(gone) > 0:
 		return "slugs change: " + diag.First(1, gone) + " out, " + diag.First(1, fresh) + " in"

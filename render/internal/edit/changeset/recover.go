@@ -11,17 +11,17 @@ import (
 	"time"
 
 	"tailor/internal/diag"
+	"tailor/internal/dirlock"
 	"tailor/internal/revision"
 	"tailor/internal/source"
 	"tailor/render"
-	"tailor/render/output"
 )
 
 // Begin waits for other commands that change sources, and takes back the changes of one that was killed halfway. It
 // tells say what it does. Call it before you read the workspace, and release after Commit.
 func (s *Set) Begin(ctx context.Context, say func(string)) (release func(), _ error) {
 	const patience = 30 * time.Second
-	release = output.Turn(ctx, s.place.Dir, patience)
+	release = dirlock.Try(ctx, s.place.Dir, patience)
 	if err := s.inRoot(func(root *os.Root) error { return s.recoverRun(ctx, root, say) }); err != nil {
 		release()
 		return nil, err

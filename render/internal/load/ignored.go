@@ -1,4 +1,4 @@
-package task
+package load
 
 import (
 	"cmp"
@@ -16,7 +16,7 @@ import (
 	"tailor/render"
 )
 
-// inclusion is the first place that brings a file into the configs of an image.
+// inclusion is the first directive that includes a file in the configs of an image.
 type inclusion struct {
 	image *render.Image
 	at    source.Span // of the directive: messages must not show the content
@@ -30,7 +30,7 @@ func IgnoredIncludes(ctx context.Context, plan *render.Plan, output string) (war
 	root, _ := filepath.EvalSymlinks(w.Dir())
 	targets, asked := map[string]string{}, map[string]bool{}
 	for name, use := range uses {
-		targets[name] = resolve(root, name)
+		targets[name] = resolveLinks(root, name)
 		asked[targets[name]], asked[use.image.Path] = true, true
 	}
 	ignored := revision.IgnoredFiles(ctx, w.Dir(), slices.Sorted(maps.Keys(asked)))
@@ -59,8 +59,8 @@ func secretHelp(name string) string {
 		"  source: " + file
 }
 
-// resolve follows the symbolic links in a path from root, as long as they stay below it.
-func resolve(root, name string) string {
+// resolveLinks follows the symbolic links in a path from root, as long as they stay below it.
+func resolveLinks(root, name string) string {
 	if target, err := filepath.EvalSymlinks(filepath.Join(root, name)); err == nil {
 		if below, err := filepath.Rel(root, target); err == nil && filepath.IsLocal(below) {
 			return filepath.ToSlash(below)

@@ -1,4 +1,5 @@
-package task
+// Package load finds workspaces and renders their bundles, for the commands that need this in several places.
+package load
 
 import (
 	"cmp"
@@ -12,17 +13,12 @@ import (
 	"tailor/internal/relpath"
 	"tailor/internal/revision"
 	"tailor/internal/source"
-	"tailor/internal/view"
-	"tailor/internal/work"
 	"tailor/render"
 	"tailor/render/importer"
 	"tailor/render/internal/edit/changeset"
 )
 
-// Find returns the workspace of the run.
-func (s *Run) Find() (render.Place, error) { return FindAround(s.Workspace, &s.Printer) }
-
-// FindAround is [FindNamed], and also takes a directory inside a workspace.
+// FindAround is [FindNamed], but name may also be a directory inside a workspace.
 func FindAround(name render.Arg, p *diag.Printer) (render.Place, error) {
 	place, err := FindNamed(name, p)
 	if err != nil && relpath.IsDir(name.Value) {
@@ -33,8 +29,8 @@ func FindAround(name render.Arg, p *diag.Printer) (render.Place, error) {
 	return place, err
 }
 
-// FindNamed returns the workspace at a path, else that of the current directory. It prepares a printer for its
-// paths.
+// FindNamed returns the workspace at the path name, or with an empty name the one around the current directory. It sets
+// up p to print the paths of that workspace relative to the current directory.
 func FindNamed(name render.Arg, p *diag.Printer) (place render.Place, err error) {
 	dir, _ := os.Getwd()
 	if name.Value != "" {
@@ -49,14 +45,6 @@ func FindNamed(name render.Arg, p *diag.Printer) (place render.Place, err error)
 	}
 	p.Prefix, p.Dir = relpath.FromHere(place.Dir), relpath.Local(place.Dir, dir)
 	return place, err
-}
-
-// Open opens a workspace for the selection of the options. files is nil for the disk.
-func (o Options) Open(
-	ctx context.Context, place render.Place, files view.View, report *diag.Report,
-) (*render.Workspace, error) {
-	work.Begin(ctx, "reading")
-	return render.OpenContext(ctx, place, render.OpenOptions{For: o.Selection(), View: files, Set: o.Set}, report)
 }
 
 // Unfinished reports the journal of a command that was stopped while it changed the sources.
@@ -79,16 +67,6 @@ func OutputDir(w *render.Workspace) string {
 	return FromRoot(w, cmp.Or(w.Settings.OutputDir, layout.DefaultOutput))
 }
 
-// Shown returns a path of the workspace from the current directory.
-func (s *Run) Shown(name string) string { return s.Printer.Path(source.NewPath(name)) }
-
-// CheckPlace reports an image whose directory would be the output directory. Users delete that, and git ignores it.
-func (s *Run) CheckPlace(name render.Arg, out string) {
-	if name.Value == filepath.Clean(out) {
-		s.Misuse(name.Span, "`tailor render` writes to the directory `"+name.Value+"`", "choose another name for the image")
-	}
-}
-
 // HiddenIn returns a function that reports whether a sparse checkout hides a file of a workspace.
 func HiddenIn(ctx context.Context, w *render.Workspace) func(string) bool {
 	tree, hidden := revision.NewWorkTree(ctx, w.Dir()), map[string]bool{}
@@ -100,8 +78,8 @@ func HiddenIn(ctx context.Context, w *render.Workspace) func(string) bool {
 	}
 }
 
-// CheckedOut returns a revision in the working tree of a workspace. An ignored image that the workspace leaves out is
-// no image of the revision either: no commit has had it.
+// CheckedOut returns the files of a revision, plus those that git ignores in the working tree of w. An ignored
+// image.yaml that is no member of w is left out: no commit has had that image.
 func CheckedOut(w *render.Workspace, now *revision.WorkTree, tree *revision.Tree) *revision.Checkout {
 	isMember := map[string]bool{}
 	for _, img := range w.Images {
