@@ -55,7 +55,7 @@ func (r *run) absorb(o AbsorbOptions) error {
 		return err
 	}
 	choice, err := export.Choose(o.Files)
-	if err := errors.Join(err, r.sources.Rely(export.Workspace)); err != nil {
+	if err := errors.Join(err, r.sources.GuardInputs(export.Workspace)); err != nil {
 		return err
 	}
 	result, err := absorb.Run(r.ctx, r.sources, choice.Files, export.FromRoot)

@@ -8,7 +8,6 @@
 package absorb
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"strings"
@@ -47,17 +46,6 @@ type File struct {
 	added, dropped []string
 }
 
-// config is a parsed File.
-type config struct {
-	File
-
-	root     *yamltree.Node
-	comments yamledit.Comments
-	image    string
-	cell     matrix.Cell
-	was      *render.Rendering // the deleted config that a new one renames, or nil
-}
-
 func (f File) fault(code diag.Code, message, help string) *diag.Diagnostic {
 	d := diag.New(code, source.NewOutputPath(f.Path).Whole(), message, help)
 	return &d
@@ -73,18 +61,17 @@ type Result struct {
 
 // run is the state of [Run].
 type run struct {
-	set           *changeset.Set
-	before, now   *state
-	wanted        map[string]*config // by slug
-	added, doomed []*config          // the new configs, and the deleted ones whose cells are still there
-	fresh         map[string]bool    // the stems of new and renamed cells
-	created       map[string]bool    // those of the new ones alone
-	reformatted   map[string]bool    // the new slugs of the cells with another format
-	gone          map[string]bool    // slugs
-	models        map[string]string  // for each new value of an axis the old one that it starts from
-	formerly      map[string]string  // the old slugs of cells that only get another one
-	spared        map[string]bool    // files in which no change may be placed
-	keepsOutputs  bool               // a config with another format does not change them
+	set         *changeset.Set
+	before, now *state // the workspace before the run, and with the changes so far
+
+	records []*record
+	bySlug  map[string]*record // by newSlug
+	// added are the records of the new configs, and doomed those of the deleted ones whose cells are still there.
+	added, doomed []*record
+
+	models        map[string]string // for each new value of an axis the old one that it starts from
+	readOnlyFiles map[string]bool   // the proof has refused a change of these
+	keepsOutputs  bool              // a config with another format does not change them
 	out           strings.Builder
 	notes         string // of the proof
 }
@@ -117,10 +104,12 @@ func Run(ctx context.Context, set *changeset.Set, files []File, fromRoot func(st
 		r.out.WriteString(set.Summary("  ") + r.notes)
 	}
 	slugs := map[string]bool{}
-	for slug := range r.wanted {
-		slugs[slug] = true
+	for slug, c := range r.bySlug {
+		if c.want != nil {
+			slugs[slug] = true
+		}
 	}
-	return &Result{r.out.String(), slugs, r.gone}, nil
+	return &Result{r.out.String(), slugs, r.removedSlugs()}, nil
 }
 
 func begin(ctx context.Context, set *changeset.Set) (*run, error) {
@@ -128,21 +117,18 @@ func begin(ctx context.Context, set *changeset.Set) (*run, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &run{
-		set: set, before: s, now: s, formerly: map[string]string{},
-		created: map[string]bool{}, reformatted: map[string]bool{},
-		wanted: map[string]*config{}, fresh: map[string]bool{}, gone: map[string]bool{}, models: map[string]string{},
-	}, nil
+	return &run{set: set, before: s, now: s, bySlug: map[string]*record{}, models: map[string]string{}}, nil
 }
 
 // read parses a file. name is its path for diagnostics.
 func (r *run) read(f File, name string) error {
-	c := &config{File: f}
+	c := &record{File: f, oldSlug: f.Slug}
 	if old, ok := r.before.bySlug[f.Slug]; ok {
-		c.image, c.cell, c.root = old.Cell.Image.Name, old.Cell.Values, old.Config
+		c.image, c.cell = old.Cell.Image.Name, old.Cell.Values
 	}
 	if f.Text == nil {
-		r.doomed, r.gone[f.Slug] = append(r.doomed, c), true
+		c.fate, r.doomed = removed, append(r.doomed, c)
+		r.track(c)
 		return nil
 	}
 	if f.merged != nil {
@@ -156,15 +142,15 @@ func (r *run) read(f File, name string) error {
 		return c.fault(CodeNoConfig, "`"+f.Path+"` is not a config: it has no keys",
 			"to remove its variant, delete the file and name it")
 	}
-	c.root, c.comments = doc.Root, doc.Comments()
+	c.want, c.comments = doc.Root, doc.Comments()
 	for at, comment := range c.comments {
 		c.comments[at] = comment.Without(exported.IsMachineComment)
 	}
 	if f.Slug == "" {
-		r.added, c.added = append(r.added, c), doc.Notes()
-	} else {
-		r.wanted[f.Slug] = c
+		c.fate, c.added, r.added = pending, doc.Notes(), append(r.added, c)
 	}
+	c.newSlug = f.Slug
+	r.track(c)
 	return nil
 }
 
@@ -175,8 +161,8 @@ func (r *run) finish(ctx context.Context) error {
 	}
 	var goals []placement.Goal
 	for _, c := range r.now.configs {
-		g := placement.Goal{Rendering: c, Want: r.want(c), Waits: r.created[stem(c.Cell)]}
-		edit := r.wanted[c.Output.Slug]
+		g := placement.Goal{Rendering: c, Want: r.want(c), Deferred: r.fateOf(c.Cell.Image.Name, c.Cell.Values) == created}
+		edit := r.editOf(c.Output.Slug)
 		if edit != nil {
 			g.Comments, g.Added, g.Dropped = edit.comments, edit.added, edit.dropped
 		}
@@ -186,7 +172,7 @@ func (r *run) finish(ctx context.Context) error {
 			goals[n-1] = g
 		}
 	}
-	draft := placement.Open(r.set, r.now.w, goals, r.spared)
+	draft := placement.Open(r.set, r.now.w, goals, r.readOnlyFiles)
 	barriers, err := tidy.Reach(ctx, r.set, draft, r.earlier())
 	if err != nil {
 		return err
@@ -204,11 +190,12 @@ func (r *run) finish(ctx context.Context) error {
 
 // earlier returns what the run has changed before it places values.
 func (r *run) earlier() (e tidy.Earlier) {
-	if len(r.reformatted) > 0 {
+	if r.changedFormats() {
 		e.Touched = append(e.Touched, yamledit.Keys("outputs"))
 	}
+	isRemoved := r.removedSlugs()
 	for _, c := range r.before.configs {
-		if r.gone[c.Output.Slug] {
+		if isRemoved[c.Output.Slug] {
 			e.Removed = append(e.Removed, c.Cell)
 		}
 	}
@@ -219,7 +206,7 @@ func (r *run) earlier() (e tidy.Earlier) {
 func (r *run) keepPrivate(placed []placement.Placed) {
 	for _, p := range placed {
 		for _, c := range p.Cells {
-			edit := r.wanted[c.Outputs[0].Slug]
+			edit := r.editOf(c.Outputs[0].Slug)
 			for _, place := range p.Places {
 				if edit != nil && (place.Line > 0 || r.before.w.File(place.File) == nil) {
 					r.set.MadeFrom(place.File, edit.Path)
@@ -231,10 +218,10 @@ func (r *run) keepPrivate(placed []placement.Placed) {
 
 // want returns the data that a config must have.
 func (r *run) want(c render.Rendering) *yamltree.Node {
-	if edit := r.wanted[c.Output.Slug]; edit != nil {
-		return edit.root
+	if edit := r.editOf(c.Output.Slug); edit != nil {
+		return edit.want
 	}
-	if old, ok := r.before.bySlug[cmp.Or(r.formerly[c.Output.Slug], c.Output.Slug)]; ok {
+	if old, ok := r.before.bySlug[r.oldSlugOf(c.Output.Slug)]; ok {
 		return old.Config
 	}
 	return c.Config

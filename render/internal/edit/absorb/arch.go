@@ -19,7 +19,7 @@ import (
 
 // makeRoomForArch lets the image of a new config have the architecture that its name tells: the image gets that axis,
 // and a param for the names of its files. No slug and no file name changes.
-func (r *run) makeRoomForArch(ctx context.Context, c *config) error {
+func (r *run) makeRoomForArch(ctx context.Context, c *record) error {
 	arch, _ := importer.Arch(".", layout.Stem(filepath.Base(c.Path)))
 	g, err := r.guess(c)
 	if err != nil {
@@ -56,7 +56,7 @@ func (r *run) makeRoomForArch(ctx context.Context, c *config) error {
 
 // byArchAlone returns the configs of the image of a new one, if its only axis is the architecture and another axis
 // would not rename them.
-func (r *run) byArchAlone(c *config) []render.Rendering {
+func (r *run) byArchAlone(c *record) []render.Rendering {
 	return slices.DeleteFunc(slices.Clone(r.now.configs), func(o render.Rendering) bool {
 		img := o.Cell.Image
 		return img.Name != c.Images[0] || namesFormat(img) || !slices.Equal(img.Matrix.AxisNames(), []string{matrix.ArchAxis})
@@ -64,7 +64,7 @@ func (r *run) byArchAlone(c *config) []render.Rendering {
 }
 
 // makeRoomBesideArch gives the image of such configs an axis for a new variant. They become its value `plain`.
-func (r *run) makeRoomBesideArch(ctx context.Context, c *config, old []render.Rendering) error {
+func (r *run) makeRoomBesideArch(ctx context.Context, c *record, old []render.Rendering) error {
 	img, plain := old[0].Cell.Image, matrix.Pair{Axis: firstAxis, Value: "plain"}
 	for _, o := range old {
 		slug := matrix.Slug(img.Name, append(matrix.Cell{plain}, o.Cell.Values...), o.Cell.Arch, o.Output.Format)
@@ -84,10 +84,8 @@ func (r *run) makeRoomBesideArch(ctx context.Context, c *config, old []render.Re
 // extendCells gives the cells of an image that the run knows a value on one more axis.
 func (r *run) extendCells(image string, at int, p matrix.Pair) {
 	for _, c := range slices.Concat(r.doomed, r.added) {
-		if old := matrix.Stem(image, c.cell); c.image == image {
+		if c.image == image {
 			c.cell = slices.Insert(slices.Clone(c.cell), at, p)
-			now := matrix.Stem(image, c.cell)
-			r.fresh[now], r.created[now] = r.fresh[old], r.created[old]
 		}
 	}
 }

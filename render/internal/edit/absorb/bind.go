@@ -20,7 +20,7 @@ import (
 )
 
 // bind finds the slug of a new config, whose cell exists by now. It was made from the cell like.
-func (r *run) bind(ctx context.Context, c *config, like matrix.Cell) error {
+func (r *run) bind(ctx context.Context, c *record, like matrix.Cell) error {
 	find := func() int {
 		return slices.IndexFunc(r.now.configs, func(o render.Rendering) bool {
 			return o.Output.File == filepath.Base(c.Path) && stem(o.Cell) == matrix.Stem(c.image, c.cell)
@@ -40,7 +40,7 @@ func (r *run) bind(ctx context.Context, c *config, like matrix.Cell) error {
 	if i < 0 {
 		return cmp.Or(r.now.err, r.misnamed(c))
 	}
-	r.wanted[r.now.configs[i].Output.Slug] = c
+	r.setSlug(c, r.now.configs[i].Output.Slug)
 	return nil
 }
 
@@ -56,7 +56,7 @@ func (r *run) fileName(img *render.Image, cell matrix.Cell) (param string, value
 }
 
 // dropName takes from a new cell the file name that came with a fragment of the cell like. That cell keeps its name.
-func (r *run) dropName(c *config, like matrix.Cell) error {
+func (r *run) dropName(c *record, like matrix.Cell) error {
 	img := r.now.w.Image(c.image)
 	param, name := r.fileName(img, c.cell)
 	if name == nil || name.Has(yamltree.HasTemplate) || !layout.IsFragment(name.Span.File.Path) {
@@ -78,7 +78,7 @@ func (r *run) dropName(c *config, like matrix.Cell) error {
 }
 
 // nameFile sets the param that names the file of a cell, if its image has one.
-func (r *run) nameFile(c *config) error {
+func (r *run) nameFile(c *record) error {
 	img := r.now.w.Image(c.image)
 	param, old := r.fileName(img, c.cell)
 	if param == "" {

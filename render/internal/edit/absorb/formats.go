@@ -44,7 +44,7 @@ func (r *run) newFormat(c render.Rendering) string {
 	switch {
 	case len(c.Cell.Outputs) > 1 || format == c.Output.Format || !slices.Contains(matrix.Formats, format):
 		return ""
-	case !r.fresh[stem(c.Cell)] && format == r.formatOf(c, r.before.dataAt):
+	case !r.isNewCell(c.Cell) && format == r.formatOf(c, r.before.dataAt):
 		return ""
 	}
 	// Where the image has such a config in another format, as with an `iso:` for all cells, a section does not decide.
@@ -101,8 +101,7 @@ func (r *run) setFormat(c render.Rendering, format string, origin source.Span, i
 	img := c.Cell.Image
 	slug := matrix.Slug(img.Name, c.Cell.Values, c.Cell.Arch, format)
 	fmt.Fprintln(&r.out, diag.Clean(c.Output.File+": `outputs` has "+format+", so its slug is "+slug))
-	r.changeSlug(c.Output.Slug, slug)
-	r.reformatted[slug] = true
+	r.changeSlug(c.Output.Slug, slug).hasNewFormat = true
 	file, at := img.Path, r.editor(img.Name).Definition()
 	inLayer := !origin.IsZero() && slices.ContainsFunc(c.Cell.Layers, func(l *render.Layer) bool {
 		return l.File() == origin.File

@@ -33,14 +33,14 @@ func (g guess) compare(h guess) int {
 }
 
 // guess finds the cell of a new config by its name, and the nearest config by its data.
-func (r *run) guess(c *config) (guess, error) {
+func (r *run) guess(c *record) (guess, error) {
 	taken := map[string]bool{}
 	for _, o := range r.now.configs {
-		taken[stem(o.Cell)] = (!r.fresh[stem(o.Cell)] || len(o.Cell.Outputs) == 1) &&
+		taken[stem(o.Cell)] = (!r.isNewCell(o.Cell) || len(o.Cell.Outputs) == 1) &&
 			r.doomedAt(o.Cell.Image.Name, o.Cell.Values) == nil
 	}
 	var all, neighbors []guess
-	content := items.ContentOf(c.root)
+	content := items.ContentOf(c.want)
 	for _, like := range r.now.configs {
 		img := like.Cell.Image
 		if !slices.Contains(c.Images, img.Name) {
@@ -81,7 +81,7 @@ func (g guess) with(cell matrix.Cell) guess {
 }
 
 // misnamed makes the error about a new config whose name stands for no new cell.
-func (r *run) misnamed(c *config) error {
+func (r *run) misnamed(c *record) error {
 	help := "give its image an axis first, with `tailor add axis`, and use that in `fileName`"
 	for _, o := range slices.Backward(r.now.configs) {
 		if slices.Contains(c.Images, o.Cell.Image.Name) && len(o.Cell.Values) > 0 {

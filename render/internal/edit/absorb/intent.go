@@ -21,19 +21,19 @@ func attempt(ctx context.Context, set *changeset.Set, edit func(*run) error) (*r
 		if err != nil {
 			return nil, err
 		}
-		r.spared, r.keepsOutputs = maps.Clone(spared), isRetry
+		r.readOnlyFiles, r.keepsOutputs = maps.Clone(spared), isRetry
 		err = edit(r)
 		r.now.w.Close()
 		if err == nil {
 			return r, nil
 		}
-		if refusal, ok := errors.AsType[*prove.Refusal](err); ok && len(r.reformatted) == 0 {
+		if refusal, ok := errors.AsType[*prove.Refusal](err); ok && !r.changedFormats() {
 			refused = err
 			for _, name := range refusal.Files {
 				spared[name] = true
 			}
 		}
-		if len(spared) == len(r.spared) && len(r.reformatted) == 0 {
+		if len(spared) == len(r.readOnlyFiles) && !r.changedFormats() {
 			return nil, cmp.Or(refused, err)
 		}
 		set.Reset()
@@ -44,13 +44,13 @@ func attempt(ctx context.Context, set *changeset.Set, edit func(*run) error) (*r
 func (r *run) goals() map[string]prove.Goal {
 	goals := map[string]prove.Goal{}
 	for _, c := range r.now.all {
-		slug, isFresh := c.Output.Slug, r.fresh[stem(c.Cell)]
-		g := prove.Goal{NewFormat: r.reformatted[slug]}
-		if !isFresh {
-			g.Was = cmp.Or(r.formerly[slug], slug)
+		slug, rec := c.Output.Slug, r.bySlug[c.Output.Slug]
+		var g prove.Goal
+		if !rec.isNew() && !r.isNewCell(c.Cell) {
+			g.Was = r.oldSlugOf(slug)
 		}
-		if edit := r.wanted[slug]; edit != nil {
-			g.Config, g.File = edit.root, edit.Path
+		if rec != nil {
+			g.Config, g.File, g.NewFormat = rec.want, rec.Path, rec.hasNewFormat
 		}
 		if g.Was != slug || g.Config != nil {
 			goals[slug] = g
@@ -66,13 +66,13 @@ func (r *run) prove(ctx context.Context, in prove.Intent) (err error) {
 	}
 	unused := map[string]bool{}
 	for _, c := range r.before.all {
-		if _, stays := r.now.bySlug[c.Output.Slug]; !stays || r.wanted[c.Output.Slug] != nil {
+		if _, stays := r.now.bySlug[c.Output.Slug]; !stays || r.editOf(c.Output.Slug) != nil {
 			for name, isOwn := range axes.Included(c.Cell) {
 				unused[name] = unused[name] || isOwn
 			}
 		}
 	}
-	in.Gone, in.Unused = r.gone, unused
+	in.Gone, in.Unused = r.removedSlugs(), unused
 	r.notes, err = prove.Check(ctx, r.set, in)
 	return err
 }

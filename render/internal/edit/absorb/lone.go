@@ -1,7 +1,6 @@
 package absorb
 
 import (
-	"cmp"
 	"context"
 	"path"
 	"path/filepath"
@@ -22,7 +21,7 @@ import (
 const firstAxis = "variant"
 
 // cellFor is guess, also for a config beside the only one of an image.
-func (r *run) cellFor(ctx context.Context, c *config) (guess, error) {
+func (r *run) cellFor(ctx context.Context, c *record) (guess, error) {
 	if lone, ok := r.loneConfig(c); !ok || differInArch(c, lone) {
 		if err := r.makeRoomForArch(ctx, c); err != nil {
 			return guess{}, err
@@ -48,15 +47,15 @@ func (r *run) cellFor(ctx context.Context, c *config) (guess, error) {
 }
 
 // differInArch reports whether the names of two configs differ in the architecture alone.
-func differInArch(c *config, other render.Rendering) bool {
+func differInArch(c *record, other render.Rendering) bool {
 	arch, rest := importer.Arch(".", layout.Stem(filepath.Base(c.Path)))
 	_, others := importer.Arch(".", layout.Stem(other.Output.File))
 	return rest == others && arch != other.Cell.Arch
 }
 
 // loneConfig returns the config that is most like a new one, among those with a fixed `fileName` and no axes.
-func (r *run) loneConfig(c *config) (lone render.Rendering, ok bool) {
-	content, best := items.ContentOf(c.root), -1.0
+func (r *run) loneConfig(c *record) (lone render.Rendering, ok bool) {
+	content, best := items.ContentOf(c.want), -1.0
 	for _, o := range r.now.configs {
 		name := o.Cell.Image.Node().Get("fileName")
 		isLone := len(o.Cell.Values) == 0 && !name.IsNull() && !name.Has(yamltree.HasTemplate)
@@ -72,7 +71,7 @@ func (r *run) loneConfig(c *config) (lone render.Rendering, ok bool) {
 
 // makeRoom lets the image of a lone config have the name of a new one: in its place if it was deleted, else as the
 // value of a first axis.
-func (r *run) makeRoom(ctx context.Context, c *config, lone render.Rendering) error {
+func (r *run) makeRoom(ctx context.Context, c *record, lone render.Rendering) error {
 	e, extension := r.editor(lone.Cell.Image.Name), path.Ext(lone.Output.File)
 	named := func(def *yamltree.Node, name string) *yamltree.Node {
 		return yamledit.With(def, yamledit.Keys("fileName"), yamledit.String(strings.TrimSuffix(name, ".yaml")))
@@ -93,12 +92,4 @@ func (r *run) makeRoom(ctx context.Context, c *config, lone render.Rendering) er
 		def = yamledit.With(named(def, template.Of(firstAxis)+extension), yamledit.Keys("matrix"), nil)
 		return yamledit.WithEntry(def, def.Index("fileName")+1, yamledit.Entry("matrix", axes))
 	}))
-}
-
-// changeSlug makes the proof expect a config under another slug.
-func (r *run) changeSlug(old, slug string) {
-	r.formerly[slug] = cmp.Or(r.formerly[old], old)
-	if edit := r.wanted[old]; edit != nil {
-		r.wanted[slug] = edit
-	}
 }

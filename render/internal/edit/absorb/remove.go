@@ -25,7 +25,8 @@ func (r *run) removeValue(ctx context.Context, image string, pair matrix.Pair) e
 	var gone []string
 	for _, c := range r.before.all {
 		if c.Cell.Image.Name == image && slices.Contains(c.Cell.Values, pair) {
-			gone, r.gone[c.Output.Slug] = append(gone, c.Output.Slug), true
+			gone = append(gone, c.Output.Slug)
+			r.track(&record{fate: removed, oldSlug: c.Output.Slug})
 		}
 	}
 	if gone != nil {

@@ -42,7 +42,7 @@ func Rename(ctx context.Context, set *changeset.Set, image string, old matrix.Pa
 			goals[c.Output.Slug] = prove.Goal{}
 		}
 	}
-	err = r.prove(ctx, prove.Intent{Goals: goals, Renamed: old, NewName: name})
+	err = r.prove(ctx, prove.Intent{Kind: prove.Rename, Goals: goals, Renamed: old, NewName: name})
 	return r.out.String() + r.notes, err
 }
 

@@ -18,9 +18,10 @@ import (
 
 // changeVariants gives each new config a cell, and then removes the cells of deleted ones.
 func (r *run) changeVariants(ctx context.Context) error {
+	isRemoved := r.removedSlugs()
 	for _, c := range r.doomed {
-		for _, o := range r.before.bySlug[c.Slug].Cell.Outputs {
-			if !r.gone[o.Slug] {
+		for _, o := range r.before.bySlug[c.oldSlug].Cell.Outputs {
+			if !isRemoved[o.Slug] {
 				return c.fault(CodeNoCell, "the cell of `"+c.Path+"` also makes `"+o.File+"`",
 					"delete and name that config too, or remove the format from `outputs`")
 			}
@@ -43,7 +44,7 @@ func (r *run) editor(image string) axes.Editor {
 	return axes.Editor{Set: r.set, Workspace: r.now.w, Image: r.now.w.Image(image)}
 }
 
-func (r *run) say(c *config, format string, args ...any) {
+func (r *run) say(c *record, format string, args ...any) {
 	fmt.Fprintln(&r.out, diag.Clean(c.Path+": "+fmt.Sprintf(format, args...)))
 }
 
@@ -52,7 +53,7 @@ func (r *run) remove(image string) error {
 	e, first := r.editor(image), r.doomed[0]
 	var cells []matrix.Cell
 	distinct := map[string]bool{}
-	r.doomed = slices.DeleteFunc(r.doomed, func(c *config) bool {
+	r.doomed = slices.DeleteFunc(r.doomed, func(c *record) bool {
 		if c.image == image {
 			cells, distinct[c.cell.String()] = append(cells, c.cell), true
 			r.say(c, "removed the cell %s", cmp.Or(c.cell.String(), image))
@@ -70,7 +71,7 @@ func (r *run) remove(image string) error {
 }
 
 // doomedAt returns a deleted config of a cell, or nil.
-func (r *run) doomedAt(image string, cell matrix.Cell) *config {
+func (r *run) doomedAt(image string, cell matrix.Cell) *record {
 	for _, c := range r.doomed {
 		if c.image == image && slices.Equal(c.cell, cell) {
 			return c
@@ -80,15 +81,18 @@ func (r *run) doomedAt(image string, cell matrix.Cell) *config {
 }
 
 // add gives a new config a cell: that of a similar deleted one, or a new one.
-func (r *run) add(ctx context.Context, c *config) error {
+func (r *run) add(ctx context.Context, c *record) error {
 	g, err := r.cellFor(ctx, c)
 	if err != nil {
 		return err
 	}
 	c.image, c.cell = g.like.Cell.Image.Name, g.cell
 	e, name := r.editor(c.image), matrix.Stem(c.image, c.cell)
+	outcome := renamed
 	switch axis := r.renamedAxis(g); {
-	case r.fresh[name] || r.doomedAt(c.image, c.cell) != nil: // another config has brought its cell
+	case r.fateOf(c.image, c.cell) != kept: // a config of another format has got this cell
+		outcome = r.fateOf(c.image, c.cell)
+	case r.doomedAt(c.image, c.cell) != nil: // the cell exists already
 	case axis >= 0:
 		old, now := g.like.Cell.Values[axis], c.cell[axis]
 		for _, d := range r.doomed {
@@ -100,7 +104,7 @@ func (r *run) add(ctx context.Context, c *config) error {
 	default:
 		r.say(c, "new cell %s", c.cell)
 		r.noteBase(c, g.like)
-		r.created[name] = true
+		outcome = created
 		err = r.reopen(ctx, e.AddCell(r.addition(c, g.like)))
 	}
 	if err != nil {
@@ -108,11 +112,11 @@ func (r *run) add(ctx context.Context, c *config) error {
 	}
 	if old := r.doomedAt(c.image, c.cell); old != nil {
 		r.say(c, "renamed from %s, now the cell %s", old.Path, cmp.Or(c.cell.String(), c.image))
-		r.doomed = slices.DeleteFunc(r.doomed, func(d *config) bool { return matrix.Stem(d.image, d.cell) == name })
+		r.doomed = slices.DeleteFunc(r.doomed, func(d *record) bool { return matrix.Stem(d.image, d.cell) == name })
 	}
-	r.fresh[name] = true
+	c.fate = outcome
 	if g.renames {
-		c.was = &g.like
+		c.renamedFrom = &g.like
 	}
 	return r.bind(ctx, c, g.like.Cell.Values)
 }
@@ -132,7 +136,7 @@ func (r *run) renamedAxis(g guess) int {
 }
 
 // addition says what the cell of a new config starts from. A new value follows the same old one in all its cells.
-func (r *run) addition(c *config, like render.Rendering) axes.Addition {
+func (r *run) addition(c *record, like render.Rendering) axes.Addition {
 	twin := slices.Clone(c.cell)
 	for i, p := range c.cell {
 		value := c.image + " " + p.String()
@@ -152,7 +156,7 @@ func (r *run) addition(c *config, like render.Rendering) axes.Addition {
 }
 
 // noteBase says where the base of a new cell comes from: a config does not tell.
-func (r *run) noteBase(c *config, like render.Rendering) {
+func (r *run) noteBase(c *record, like render.Rendering) {
 	if arch, ok := c.cell.Value(matrix.ArchAxis); like.Base != nil && ok && arch != like.Cell.Arch {
 		r.say(c, "check that its `base:` is one for %s", arch)
 	} else if like.Base != nil && !like.Base.Span.IsZero() && layout.IsFragment(like.Base.Span.File.Path) {
@@ -162,9 +166,9 @@ func (r *run) noteBase(c *config, like render.Rendering) {
 
 // noteSetups says where a renamed config is built from other things than under its old name.
 func (r *run) noteSetups() {
-	for _, slug := range slices.Sorted(maps.Keys(r.wanted)) {
-		c, now := r.wanted[slug], r.now.bySlug[slug]
-		if c.was == nil {
+	for _, slug := range slices.Sorted(maps.Keys(r.bySlug)) {
+		c, now := r.bySlug[slug], r.now.bySlug[slug]
+		if c.renamedFrom == nil {
 			continue
 		}
 		tell := func(section string, was, now *yamltree.Node) {
@@ -172,8 +176,8 @@ func (r *run) noteSetups() {
 				r.say(c, "its `%s:` is now %s", section, yamledit.Flow(cmp.Or(now, yamledit.String("none"))))
 			}
 		}
-		tell("base", c.was.Base, now.Base)
-		tell("rpmSources", c.was.RPMSources, now.RPMSources)
-		tell("extraDependencies", c.was.ExtraDependencies, now.ExtraDependencies)
+		tell("base", c.renamedFrom.Base, now.Base)
+		tell("rpmSources", c.renamedFrom.RPMSources, now.RPMSources)
+		tell("extraDependencies", c.renamedFrom.ExtraDependencies, now.ExtraDependencies)
 	}
 }

@@ -90,7 +90,7 @@ func (a *addition) create(
 	if err := scaffold.Stage(a.set, files, edit); err != nil {
 		return err
 	}
-	intent := prove.Intent{Adds: true, Gone: map[string]bool{}}
+	intent := prove.Intent{Kind: prove.Add, Gone: map[string]bool{}}
 	if renewed != nil {
 		for _, c := range a.w.Evaluate(renewed) {
 			for _, o := range c.Outputs {

@@ -100,7 +100,7 @@ func (im *Import) Plan(ctx context.Context) error {
 		return err
 	}
 	var err error
-	im.notes, err = prove.Check(ctx, im.Set, prove.Intent{Adds: true, Verify: im.verify})
+	im.notes, err = prove.Check(ctx, im.Set, prove.Intent{Kind: prove.Import, Verify: im.verify})
 	return err
 }
 

@@ -10,8 +10,9 @@ import (
 	"tailor/render"
 )
 
-// Rely makes Commit fail if a file is saved that a workspace on the disk has read so far, even one that stays.
-func (s *Set) Rely(w *render.Workspace) error {
+// GuardInputs makes Commit fail if one of the files that w has read from the disk changes, even one that the set does
+// not edit.
+func (s *Set) GuardInputs(w *render.Workspace) error {
 	files, _, _ := w.Inputs()
 	for _, name := range files {
 		c, err := s.file(name)

@@ -20,12 +20,12 @@ func TestRely(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer w.Close()
-	err = errors.Join(early.Rely(w), early.Create("new.yaml", nil),
+	err = errors.Join(early.GuardInputs(w), early.Create("new.yaml", nil),
 		os.WriteFile(filepath.Join(dir, "image.yaml"), []byte("mine"), 0o600))
 	if err != nil {
 		t.Fatal(err)
 	}
-	for when, err := range map[string]error{"before": late.Rely(w), "after": early.Commit(t.Context())} {
+	for when, err := range map[string]error{"before": late.GuardInputs(w), "after": early.Commit(t.Context())} {
 		if d, ok := errors.AsType[*diag.Diagnostic](err); !ok || d.Code != changeset.CodeUneditable {
 			t.Errorf("saved %s Rely: %v", when, err)
 		}

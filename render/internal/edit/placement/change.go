@@ -41,7 +41,7 @@ type comparison struct {
 
 func (c *Cell) compare(config *yamltree.Node) []*change {
 	k := comparison{cell: c}
-	if !c.Waits {
+	if !c.Deferred {
 		k.values(position{}, config, c.Want)
 	}
 	return k.changes

@@ -21,9 +21,9 @@
 // # Method
 //
 // The differences are taken apart into changes of one key or item (change.go). Cells with the same change form a group,
-// and large groups go first. For each group, rules.go proposes edits, the most natural first: undo an override
-// (remove.go), edit the line that the value comes from (inplace.go, names.go, anchors.go), override it in a fragment of
-// just these cells, and at last replace the whole list or map in the fragment of one cell (override.go).
+// and large groups go first. For each group, the table in rules.go proposes edits, the most natural first: undo an
+// override (remove.go), edit the line that the value comes from (inplace.go, names.go, anchors.go), override it in a
+// fragment of just these cells, and at last replace the whole list or map in the fragment of one cell (override.go).
 //
 // No rule reasons about what its edit does; with priorities, policies and includes that would be a second merge.
 // try.go merges each cell that uses an edited file, and keeps the first edit that brings its cell closer to its goal
@@ -62,8 +62,8 @@ type Goal struct {
 	render.Rendering
 
 	Want *yamltree.Node
-	// Waits lets the config become anything, until [Draft.Admit].
-	Waits bool
+	// Deferred marks a new cell. Trials ignore its config until [Draft.Admit], when its fragment is written.
+	Deferred bool
 	// Comments are those of Want. Added are their new lines, and Dropped the lines that the config has lost.
 	Comments       yamledit.Comments
 	Added, Dropped []string
@@ -91,7 +91,7 @@ func (d *Draft) Reach(ctx context.Context) error {
 
 // Admit ends the waiting of a cell, and makes those of its changes that a param or an included file of its own is for.
 func (d *Draft) Admit(ctx context.Context, c *Cell) error {
-	c.Waits = false
+	c.Deferred = false
 	c.changes = c.compare(d.viewOf(c).config)
 	isOwn := func(name string) bool { return len(d.users[name]) == 1 && c.image.byPath[name] == nil }
 	hasOwn := slices.ContainsFunc(slices.Collect(maps.Values(c.view.included)), isOwn)
@@ -108,7 +108,7 @@ func (d *Draft) reach(ctx context.Context, takes func(*change) bool) error {
 			break
 		}
 		for _, g := range groups {
-			if err := d.place(g, round); err != nil || ctx.Err() != nil {
+			if err := d.applyChange(g, round); err != nil || ctx.Err() != nil {
 				return cmp.Or(ctx.Err(), d.err, err)
 			}
 		}
@@ -133,6 +133,8 @@ type group struct {
 	cells []*Cell
 	open  map[*Cell]*change // of the cells that still need it
 	marks []mark
+
+	fragments map[*Cell]*Layer // see [Draft.inNewFragments]
 
 	comment string // in place of first, if a comment is the whole change
 }

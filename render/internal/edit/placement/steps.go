@@ -34,7 +34,7 @@ func (d *Draft) Take(s Step) bool {
 		}
 	}
 	if s.Changes {
-		e.frees = s.Cells
+		e.unconstrained = s.Cells
 	}
 	outcomes := d.outcomes(g, e, false)
 	if outcomes == nil {
@@ -48,7 +48,7 @@ func (d *Draft) Take(s Step) bool {
 		}
 	}
 	d.accept(g, e, outcomes)
-	for _, c := range e.frees {
+	for _, c := range e.unconstrained {
 		c.marks = append(c.marks, g.marks...)
 		for _, name := range c.view.included {
 			if !slices.Contains(d.users[name], c) {

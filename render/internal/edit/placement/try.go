@@ -11,11 +11,11 @@ import (
 
 // edit is a proposal: other trees for some files.
 type edit struct {
-	trees map[string]*yamltree.Node
-	at    source.Span // of the value that it writes, or zero
-	main  string      // of several files, the one that has the value
-	frees []*Cell     // their configs may change in any way
-	isRun bool        // it writes the value of each change that it makes
+	trees         map[string]*yamltree.Node
+	at            source.Span // of the value that it writes, or zero
+	main          string      // of several files, the one that has the value
+	unconstrained []*Cell     // the cells whose configs this edit may change in any way
+	isRun         bool        // it writes the value of each change that it makes
 }
 
 // mark is where an edit was made, and for which value of a wanted config.
@@ -86,7 +86,7 @@ func (d *Draft) outcome(c *Cell, ch *change, e edit) (_ outcome, ok bool) {
 	switch {
 	case v.faults > old.faults || !slices.EqualFunc(v.setup[:], old.setup[:], identical):
 		return outcome{}, false
-	case slices.Contains(e.frees, c) || c.Waits:
+	case slices.Contains(e.unconstrained, c) || c.Deferred:
 		return outcome{view: v, changes: c.compare(v.config)}, true
 	case identical(v.config, old.config):
 		return outcome{view: v, changes: c.changes}, true

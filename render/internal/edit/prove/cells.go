@@ -23,7 +23,7 @@ func (p *proof) checkCells() error {
 		}
 		continued[goal.Was] = true
 		switch was := p.before.bySlug[goal.Was]; {
-		case was == nil && !isMeant && !p.Adds:
+		case was == nil && !isMeant && !p.Kind.addsCells():
 			p.refuseCell(p.after, now, "add")
 		case !goal.fits(was, now):
 			p.refuseCell(p.after, now, "change")
@@ -68,7 +68,7 @@ func (g Goal) fits(was, now *bundle.Config) bool {
 	case was == nil:
 		return true
 	}
-	return (was.Output.File == now.Output.File || g.Renames != nil &&
+	return (was.Output.File == now.Output.File || g.isRenamed() &&
 		g.Renames("file", was.Output.File, now.Output.File)) &&
 		g.keepsImageName(was.Output, now.Output) &&
 		(g.Config != nil || g.keeps("", was.Config, now.Config)) &&
@@ -83,7 +83,7 @@ func (g Goal) keepsImageName(was, now render.Output) bool {
 	if was.ImageName == now.ImageName {
 		return true
 	}
-	if g.Renames != nil {
+	if g.isRenamed() {
 		return g.Renames("imageName", was.ImageName, now.ImageName)
 	}
 	return was.Slug != now.Slug
@@ -92,7 +92,7 @@ func (g Goal) keepsImageName(was, now render.Output) bool {
 // keeps reports whether two values at a path are equal, but for renamed texts.
 func (g Goal) keeps(at string, was, now *yamltree.Node) bool {
 	switch {
-	case g.Renames == nil || was == nil || now == nil || was.Kind != now.Kind:
+	case !g.isRenamed() || was == nil || now == nil || was.Kind != now.Kind:
 		return yamltree.Equal(was, now)
 	case was.Kind == yamltree.Scalar:
 		return was.Type == now.Type && g.Renames(at, was.Value, now.Value)

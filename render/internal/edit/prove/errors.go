@@ -24,7 +24,7 @@ func (p *proof) checkErrors() error {
 	}
 	wasSound := func(name string) bool {
 		switch {
-		case p.Adds:
+		case p.Kind.addsCells():
 			return p.before.bySlug[name] != nil && !faulty[name]
 		case p.after.bySlug[name] == nil: // it has no slug to look for; checkCells finds a sound cell that is gone
 			return len(faulty) == 0
@@ -36,22 +36,22 @@ func (p *proof) checkErrors() error {
 			return slices.ContainsFunc(d.Cells, wasSound)
 		}
 		isLasting := d.Code == render.CodeParamShadowsAxis || isAmong(d, p.after.openErrors) // no new fragment fixes it
-		return isNew && (!p.Adds || isLasting && p.before.exists())
+		return isNew && (!p.Kind.addsCells() || isLasting && p.before.exists())
 	})
 }
 
 // checkFileErrors is checkErrors for the files that configs name. checkCells has shown that no cell lost one, so a file
 // that a cell lacks is one that the user has yet to make. Only a rename must not break a valid workspace in that way.
 func (p *proof) checkFileErrors() error {
-	mustStayValid := p.NewName != "" && len(p.before.fileErrors)+len(p.before.renderErrors) == 0
+	mustStayValid := p.Kind == Rename && len(p.before.fileErrors)+len(p.before.renderErrors) == 0
 	return p.sortErrors(p.before.fileErrors, p.after.fileErrors, func(d diag.Diagnostic, isNew bool) bool {
-		return isNew && d.Cells == nil && !p.Adds || mustStayValid
+		return isNew && d.Cells == nil && !p.Kind.addsCells() || mustStayValid
 	})
 }
 
 // noteWarnings mentions the warnings that are new, such as one about a misspelt key in an edited config.
 func (p *proof) noteWarnings() {
-	if p.Adds || len(p.before.renderErrors) > 0 {
+	if p.Kind.addsCells() || len(p.before.renderErrors) > 0 {
 		return
 	}
 	const most = 3

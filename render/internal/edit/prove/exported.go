@@ -22,7 +22,7 @@ func (p *proof) checkExportDir() {
 	after, clash := p.after.exported()
 	switch {
 	case clash == nil || oldClash != nil:
-	case p.Adds && p.Verify == nil:
+	case p.Kind == Add:
 		p.note("left to fix: %s", brief(*clash))
 	default:
 		p.refuse(*clash)
@@ -70,7 +70,7 @@ func (s *snapshot) exported() (_ map[string]*bundle.Config, clash *diag.Diagnost
 
 // loseConfig handles a cell that reads a config which no cell makes any more.
 func (p *proof) loseConfig(c *bundle.Config, name string) {
-	if p.Adds {
+	if p.Kind.addsCells() {
 		p.note("left to fix: %s reads %s, which no cell makes now", c.Output.Slug, p.set.Shown(name))
 	} else {
 		p.refuseLoss(c, name)

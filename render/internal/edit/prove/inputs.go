@@ -12,29 +12,76 @@ import (
 	"tailor/render/internal/edit/changeset"
 )
 
-// checkInputs looks at each input of a cell that differs.
+// inputDiff is a file that a cell reads, and that is new, gone or different after the edit.
+type inputDiff struct {
+	bundle.InputChange
+
+	name     string           // the path in the workspace
+	was, now *bundle.Config   // the cell
+	write    changeset.Change // what the edit does to the file; the zero Change if nothing
+
+	// What happened to it.
+	isWritten  bool // the edit creates, changes or deletes the file
+	isBaseCell bool // it is a base config that another cell renders
+	isLost     bool // the cell no longer reads it
+
+	// Who meant it.
+	isIntended bool // the cell is meant to stop naming it, or to name it by another path
+	inRename   bool // the cell is renamed
+	hasNewBase bool // a base config of the cell has changed, and may name other files now
+}
+
+// inputRules decide about an input that differs. The first rule that applies gives the verdict; nil accepts silently.
+var inputRules = []struct {
+	applies func(inputDiff) bool
+	verdict func(*proof, inputDiff)
+}{
+	// It comes or goes as the user meant, and is not rewritten: accept.
+	{func(d inputDiff) bool { return d.isIntended && (d.write.Before == nil || d.write.After == nil) }, nil},
+	// The edit writes it: refuse, unless it is a definition or a fragment.
+	{func(d inputDiff) bool { return d.isWritten }, (*proof).checkWrittenInput},
+	// Another cell renders it, and is checked as a cell: mention it, but refuse if it replaces a file with other data.
+	{func(d inputDiff) bool { return d.isBaseCell }, (*proof).checkBaseCell},
+	// It is lost in a rename, so its path has the old name: refuse, and ask to move it first.
+	{func(d inputDiff) bool { return d.isLost && d.inRename && d.Old.Config == nil }, (*proof).refuseUnmovedInput},
+	// It follows from a base config that has changed: accept.
+	{func(d inputDiff) bool { return d.hasNewBase }, nil},
+	// It is lost, and nobody meant that: refuse.
+	{func(d inputDiff) bool { return d.isLost }, (*proof).refuseLostInput},
+	// It is new or different: mention it, unless the cell is meant to change.
+	{func(inputDiff) bool { return true }, (*proof).noteInput},
+}
+
+// checkInputs applies [inputRules] to each input of a cell that differs.
 func (p *proof) checkInputs(goal Goal, was, now *bundle.Config) {
 	changes := slices.DeleteFunc(now.ChangedInputs(was), p.isLeftToBuild)
-	// A base config that a cell makes is checked as that cell. It may name other files now.
-	hasOtherBase := slices.ContainsFunc(changes, p.isBaseCell)
+	hasNewBase := slices.ContainsFunc(changes, p.isBaseCell)
 	for _, c := range changes {
 		name, target := p.input(c)
-		switch written, isWritten := p.changes[target]; {
-		case goal.follows(c, changes) && (written.Before == nil || written.After == nil):
-		case isWritten:
-			p.reachByWrite(now, written, c.New == nil && slices.Contains(was.Named, c.Old.Path))
-		case p.isBaseCell(c):
-			p.checkBaseCell(c, was, now)
-		case goal.Renames != nil && c.New == nil && c.Old.Config == nil:
-			p.refuseUnmoved(now, name, "")
-		case hasOtherBase:
-		case c.New != nil:
-			p.reachUnmeant(now, name)
-		default:
-			p.refuseLoss(now, name)
+		d := inputDiff{
+			InputChange: c, name: name, was: was, now: now, isBaseCell: p.isBaseCell(c), isLost: c.New == nil,
+			isIntended: goal.follows(c, changes), inRename: goal.isRenamed(), hasNewBase: hasNewBase,
+		}
+		d.write, d.isWritten = p.changes[target]
+		for _, rule := range inputRules {
+			if !rule.applies(d) {
+				continue
+			}
+			if rule.verdict != nil {
+				rule.verdict(p, d)
+			}
+			break
 		}
 	}
 }
+
+func (p *proof) checkWrittenInput(d inputDiff) {
+	p.reachByWrite(d.now, d.write, d.isLost && slices.Contains(d.was.Named, d.Old.Path))
+}
+
+func (p *proof) refuseUnmovedInput(d inputDiff) { p.refuseUnmoved(d.now, d.name, "") }
+func (p *proof) refuseLostInput(d inputDiff)    { p.refuseLoss(d.now, d.name) }
+func (p *proof) noteInput(d inputDiff)          { p.reachUnmeant(d.now, d.name) }
 
 // isLeftToBuild reports whether an input is generated, and the edit does not write it.
 func (p *proof) isLeftToBuild(c bundle.InputChange) bool {
@@ -44,15 +91,15 @@ func (p *proof) isLeftToBuild(c bundle.InputChange) bool {
 }
 
 func (p *proof) isBaseCell(c bundle.InputChange) bool {
-	return c.New != nil && c.New.Config != nil || p.Adds && c.Old != nil && c.Old.Config != nil
+	return c.New != nil && c.New.Config != nil || p.Kind.addsCells() && c.Old != nil && c.Old.Config != nil
 }
 
 // checkBaseCell handles a base config that a cell makes. It must not take the place of a file with other data.
-func (p *proof) checkBaseCell(c bundle.InputChange, was, now *bundle.Config) {
-	switch name, _ := p.input(c); {
+func (p *proof) checkBaseCell(c inputDiff) {
+	switch name, was, now := c.name, c.was, c.now; {
 	case c.Old == nil || c.New == nil:
 		p.reachUnmeant(now, name)
-	case c.Old.Config == nil && p.Verify == nil &&
+	case c.Old.Config == nil && p.Kind != Import &&
 		!yamltree.Equal(baseConfig(was, c.Old.Path), baseConfig(now, c.New.Path)):
 		p.refuse(diag.New(CodeUnproved, source.NewPath(name).Whole(), "`"+c.New.Config.Output.Slug+
 			"` would take the place of `"+p.set.Shown(name)+"`, a base config of `"+now.Output.Slug+"`",
@@ -85,7 +132,7 @@ func (p *proof) checkParents(goal Goal, was, now *bundle.Config) {
 			through := "the image of " + now.Parents[i].Output.Slug
 			p.reached[through] = append(p.reached[through], now.Output.Slug)
 		case i >= 0 || goal.Config != nil:
-		case p.Adds || p.Goals[slug].Config != nil:
+		case p.Kind.addsCells() || p.Goals[slug].Config != nil:
 			p.note("left to fix: %s is no longer made from %s", now.Output.Slug, slug)
 		default:
 			p.refuse(diag.New(CodeUnproved, old.At.Span, "`"+was.Output.Slug+"` would no longer be made from `"+slug+"`",
@@ -99,7 +146,7 @@ func (g Goal) follows(c bundle.InputChange, all []bundle.InputChange) bool {
 	isMove := func(from, to bundle.InputChange) bool {
 		return from.New == nil && to.Old == nil && g.Renames("", from.Old.Path, to.New.Path)
 	}
-	if g.Renames == nil {
+	if !g.isRenamed() {
 		return g.Config != nil && c.New == nil
 	}
 	return slices.ContainsFunc(all, func(o bundle.InputChange) bool { return isMove(c, o) || isMove(o, c) })

@@ -14,7 +14,7 @@ import (
 // checkNamed holds that a cell keeps the files that it still names, or one of its base configs does.
 func (p *proof) checkNamed(was, now *bundle.Config) {
 	for _, name := range hostFiles(now) {
-		if !p.Adds && baseConfig(was, name) != nil && baseConfig(now, name) == nil {
+		if !p.Kind.addsCells() && baseConfig(was, name) != nil && baseConfig(now, name) == nil {
 			p.refuseLoss(now, p.after.fromRoot(name))
 		}
 	}

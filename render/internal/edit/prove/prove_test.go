@@ -48,7 +48,7 @@ func TestWrongEdit(t *testing.T) {
 		{"rename drops the base", rename, "base: {path: x}, ", "", changes},
 		{"rename adds RPMs", rename, "config", "rpmSources: [x], config", changes},
 		{"remove keeps the cell", prove.Intent{Gone: map[string]bool{slug: true}}, "", "", "would also add"},
-		{"add breaks a cell", prove.Intent{Adds: true}, "old", "'${missing}'", "missing"},
+		{"add breaks a cell", prove.Intent{Kind: prove.Add}, "old", "'${missing}'", "missing"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()

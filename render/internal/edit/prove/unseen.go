@@ -123,7 +123,7 @@ func (p *proof) checkSparse() {
 		switch {
 		case slices.Contains(p.hidden, c.Path):
 			p.refuse(unproved("`"+p.set.Shown(c.Path)+"` exists, but the sparse checkout hides it", help), c.Path)
-		case layers == nil || p.Adds:
+		case layers == nil || p.Kind.addsCells():
 		case p.isShared(c):
 			hidden = layers[0]
 		default:

@@ -66,8 +66,9 @@ func compare(a, b *layer) int {
 	return 0
 }
 
-// homes returns layers for exactly some cells of an image, which apply no earlier than floor says for each.
-func (t *tidier) homes(cells []*cell, floor func(*cell) *layer) (out []*layer) {
+// coveringLayers returns layers that together apply to exactly cells, which belong to one image. The layer of each cell
+// is merged no earlier than the one that notBefore returns for it.
+func (t *tidier) coveringLayers(cells []*cell, notBefore func(*cell) *layer) (out []*layer) {
 	img, values := cells[0].Cell.Image, make([]matrix.Cell, len(cells))
 	for i, c := range cells {
 		values[i] = c.Cell.Values
@@ -75,8 +76,8 @@ func (t *tidier) homes(cells []*cell, floor func(*cell) *layer) (out []*layer) {
 	housed := map[*cell]bool{}
 	for _, f := range cover.Fragments(img.Matrix, values, img.Cells, 0) {
 		l := t.LayerFor(cells[0], f)
-		if l != nil && len(l.Cells) > 1 && isNatural(l) &&
-			!slices.ContainsFunc(l.Cells, func(c *cell) bool { return compare(l, floor(c)) < 0 }) {
+		if l != nil && len(l.Cells) > 1 && mayShareValues(l) &&
+			!slices.ContainsFunc(l.Cells, func(c *cell) bool { return compare(l, notBefore(c)) < 0 }) {
 			for _, c := range l.Cells {
 				housed[c] = true
 			}
@@ -84,14 +85,14 @@ func (t *tidier) homes(cells []*cell, floor func(*cell) *layer) (out []*layer) {
 		}
 	}
 	for _, c := range filter(cells, func(c *cell) bool { return !housed[c] }) {
-		out = append(out, t.own(c, floor(c)))
+		out = append(out, t.own(c, notBefore(c)))
 	}
 	return out
 }
 
-// isNatural reports whether the cells of a layer can be expected to be alike. The few variants that exist for another
-// architecture are not: the next one would inherit what they happen to share.
-func isNatural(l *layer) bool {
+// mayShareValues reports whether values that all cells of l have may move into l. That is false for a fragment of
+// `arch` alone with few cells: the next variant for that architecture would inherit what these happen to share.
+func mayShareValues(l *layer) bool {
 	if l.Fragment == nil || len(l.Fragment.When) > 1 || l.Fragment.When[0].Name != matrix.ArchAxis {
 		return true
 	}
@@ -102,7 +103,9 @@ func isNatural(l *layer) bool {
 // own returns a layer of one cell alone that applies no earlier than floor: one with a config, else the one with the
 // shortest path.
 func (t *tidier) own(c *cell, floor *layer) *layer {
-	fits := func(l *layer) bool { return l != nil && len(l.Cells) == 1 && compare(l, floor) >= 0 && isNatural(l) }
+	fits := func(l *layer) bool {
+		return l != nil && len(l.Cells) == 1 && compare(l, floor) >= 0 && mayShareValues(l)
+	}
 	for _, l := range slices.Backward(layersOf([]*cell{c})) {
 		if fits(l) && t.section(l, nil, "config") != nil {
 			return l

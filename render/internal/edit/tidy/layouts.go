@@ -3,20 +3,14 @@ package tidy
 import (
 	"cmp"
 	"path"
-	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 
 	"tailor/directives"
 	"tailor/internal/ic"
 	"tailor/internal/items"
 	"tailor/internal/template"
-	"tailor/internal/yamledit"
 	"tailor/internal/yamltree"
-	"tailor/matrix"
-	"tailor/render/internal/edit/placement"
-	"tailor/render/internal/edit/spell"
 )
 
 // changeLayouts gives cells the disk layouts that they want, where that would otherwise take an override.
@@ -74,25 +68,84 @@ func (t *tidier) usersOf(file string) []*cell {
 	return filter(t.Cells, func(c *cell) bool { return t.layoutFile(c) == file })
 }
 
-// changeLayout changes the layout of cells that have the same file and want the same.
-func (t *tidier) changeLayout(group []*cell) {
+// layoutChange says how the disk layout that some cells want differs from the one that they have.
+type layoutChange int
+
+const (
+	// leftToPlacement needs no rule of this file: all values that differ are params already, or a person has built the
+	// layout from directives. Package placement makes the change.
+	leftToPlacement layoutChange = iota
+	// allUsersAgree is wanted by every cell that uses the file, as when all of them get another partition.
+	allUsersAgree
+	// sizesOnly has the same partitions, and differs in values that can become params, such as `size: 8G`.
+	sizesOnly
+	// otherValues has the same partitions, and differs in more, such as in their ids.
+	otherValues
+	// otherShape has other partitions or keys.
+	otherShape
+)
+
+// layoutEdit describes the change of the layout of a group of cells.
+type layoutEdit struct {
+	kind   layoutChange
+	file   string          // that has the layout, or ""
+	others []*cell         // use that file too, and are not in the group
+	paths  []yamltree.Path // of the scalars that differ
+}
+
+// classifyLayout compares the layout that a group wants with the one that it has. It changes nothing.
+func (t *tidier) classifyLayout(group []*cell) layoutEdit {
 	first := group[0]
-	file, want := t.layoutFile(first), wantedLayout(first)
+	e := layoutEdit{file: t.layoutFile(first)}
 	raw, filled := t.layout(first)
-	if file == "" && ic.IsLayout(raw) && !first.Waits {
+	if e.file == "" && ic.IsLayout(raw) && !first.Deferred {
+		return e
+	}
+	e.others = filter(t.usersOf(e.file), func(c *cell) bool { return !slices.Contains(group, c) && !c.Deferred })
+	var sameShape bool
+	e.paths, sameShape = differences(nil, filled, wantedLayout(first))
+	literals := filter(e.paths, func(at yamltree.Path) bool { return paramAt(raw, at) == "" })
+	switch {
+	case sameShape && len(literals) == 0:
+		e.kind = leftToPlacement
+	case e.file != "" && t.changeAlike(first, e.others, literals, sameShape):
+		e.kind = allUsersAgree
+	case sameShape && fitForParams(literals, !first.Deferred):
+		e.kind = sizesOnly
+	case sameShape:
+		e.kind = otherValues
+	default:
+		e.kind = otherShape
+	}
+	return e
+}
+
+// changeLayout changes the layout of a group of cells, which have it from one file and want the same. What it leaves
+// undone, package placement does.
+func (t *tidier) changeLayout(group []*cell) {
+	switch e := t.classifyLayout(group); e.kind {
+	case leftToPlacement:
+		return
+	case allUsersAgree: // if no other file has that layout already, placement edits this one
+		t.joinLayout(group, true)
+	case sizesOnly:
+		if !t.withParams(group, e.file, e.others, e.paths, nil) {
+			t.switchLayoutFile(group, true)
+		}
+	case otherValues:
+		t.switchLayoutFile(group, true)
+	case otherShape:
+		t.switchLayoutFile(group, false)
+	}
+}
+
+// switchLayoutFile gives a group the layout file of another cell if one fits, and else a new file. A new cell whose
+// layout has the same shape as the inherited one gets no file: that copy would miss later edits of the original.
+func (t *tidier) switchLayoutFile(group []*cell, sameShape bool) {
+	if t.joinLayout(group, false) || group[0].Deferred && sameShape {
 		return
 	}
-	others := filter(t.usersOf(file), func(c *cell) bool { return !slices.Contains(group, c) && !c.Waits })
-	differing, isAlike := differences(nil, filled, want)
-	fixed := filter(differing, func(at yamltree.Path) bool { return paramAt(raw, at) == "" })
-	switch {
-	case isAlike && len(fixed) == 0: // its params are for that
-	case file != "" && t.changeAlike(first, others, fixed, isAlike):
-		t.joinLayout(group, true) // else the file is edited
-	case isAlike && fitForParams(fixed, !first.Waits) && t.withParams(group, file, others, differing, nil):
-	case !t.joinLayout(group, false) && (!first.Waits || !isAlike): // else a copy would miss edits of the inherited one
-		t.newLayout(group)
-	}
+	t.newLayout(group)
 }
 
 // changeAlike reports whether the other users of a layout want the changes of a cell too, apart from params.
@@ -139,118 +192,4 @@ func fitForParams(paths []yamltree.Path, isEdit bool) bool {
 // paramAt returns the first name in the value at a path of a layout, or "".
 func paramAt(layout *node, at yamltree.Path) string {
 	return append(template.Names(cmp.Or(layout.At(at), &node{}).Value), "")[0]
-}
-
-// joinLayout lets cells include the layout of another cell that differs at most in sizes, or with exact in params.
-func (t *tidier) joinLayout(group []*cell, exact bool) bool {
-	first := group[0]
-	seen := map[string]bool{"": true, t.layoutFile(first): true}
-	for _, other := range first.Layers[0].Cells {
-		said := t.section(t.lastWith(other, "config", ic.LayoutKey), nil, "config", ic.LayoutKey)
-		if said == nil || other.Waits {
-			continue
-		}
-		file := fileOf(first.Cell.Image, directives.Body(said))
-		if seen[file] || !t.hasLayout(other) {
-			continue
-		}
-		seen[file] = true
-		differing, isAlike := differences(nil, t.Tree(file), wantedLayout(first))
-		fixed := filter(differing, func(at yamltree.Path) bool { return paramAt(t.Tree(file), at) == "" })
-		if isAlike && fitForParams(fixed, false) && (!exact || len(fixed) == 0 && !t.isNamedByAxis(first)) &&
-			t.withParams(group, file, t.usersOf(file), differing, t.including(group, file)) {
-			return true
-		}
-	}
-	return false
-}
-
-// isNamedByAxis reports whether the file of a cell's layout has a name such as `layouts/${edition}.yaml`.
-func (t *tidier) isNamedByAxis(c *cell) bool {
-	said := t.section(t.lastWith(c, "config", ic.LayoutKey), nil, "config", ic.LayoutKey)
-	return said != nil && directives.Body(said).Get(directives.KeyInclude).Has(yamltree.HasTemplate)
-}
-
-// newLayout gives cells a new file with the layout that they want.
-func (t *tidier) newLayout(group []*cell) {
-	first := group[0]
-	if len(group) == len(first.Layers[0].Cells) {
-		return // it belongs into the definition
-	}
-	file := t.newLayoutFile(first)
-	trees := t.including(group, file)
-	if trees[file] = t.Written(first).Get(ic.LayoutKey); first.Waits {
-		trees[file] = spell.Literal(wantedLayout(first))
-	}
-	if t.Take(placement.Step{Trees: trees, Cells: group, Changes: true, Says: layoutSays(first)}) {
-		t.giveComments(first, file)
-	}
-}
-
-func layoutSays(c *cell) string {
-	if c.Waits {
-		return "its disk layout"
-	}
-	return ""
-}
-
-// newLayoutFile returns a free name for the layout of a cell, beside the other layouts of its image.
-func (t *tidier) newLayoutFile(c *cell) string {
-	img := c.Cell.Image
-	dir := path.Join(img.Dir, "layouts")
-	for _, other := range c.Layers[0].Cells {
-		if there := path.Dir(t.layoutFile(other)); path.Dir(there) == img.Dir && strings.HasSuffix(there, "layouts") {
-			dir = there
-		}
-	}
-	values := filter(c.Cell.Values, func(p matrix.Pair) bool { return p.Value != matrix.DefaultArch })
-	stem := cmp.Or(strings.ReplaceAll(strings.TrimPrefix(matrix.Stem("", values), "_"), "_", "-"), matrix.DefaultArch)
-	for name, n := stem, 2; ; name, n = stem+"-"+strconv.Itoa(n), n+1 {
-		file := path.Join(dir, name+".yaml")
-		if there, _ := t.set.Read(file); there == nil && t.Included(file) == nil {
-			return file
-		}
-	}
-}
-
-// including returns the trees in which some cells include a file as their layout.
-func (t *tidier) including(group []*cell, file string) placement.Trees {
-	trees := placement.Trees{}
-	for _, l := range t.layoutHomes(group) {
-		said := includeOf(group[0], file)
-		if old := t.section(l, nil, "config", ic.LayoutKey); old.Get(directives.KeyInclude) != nil && len(old.Entries) == 1 {
-			said = yamledit.InPlaceOf(old, said)
-		}
-		if t.inherited(l.Cells[0], l, nil).Get(ic.LayoutKey) != nil {
-			said = yamledit.Map(directives.KeySet, said)
-		}
-		t.put(l, trees, said, "config", ic.LayoutKey)
-	}
-	return trees
-}
-
-func includeOf(c *cell, file string) *node {
-	name, _ := filepath.Rel(c.Cell.Image.Dir, file) // both start at the root
-	return spell.Directive(directives.KeyInclude, yamledit.String(name))
-}
-
-// layoutHomes returns the layers in which some cells say something about their layout, and no other cell does.
-func (t *tidier) layoutHomes(group []*cell) []*layer {
-	floor := func(c *cell) *layer { return t.lastWith(c, "config", ic.LayoutKey) }
-	if c := group[0]; c.Waits {
-		return []*layer{t.own(c, t.lastWith(c, "config"))}
-	}
-	var homes []*layer
-	rest := filter(group, func(c *cell) bool {
-		l := floor(c)
-		isShared := slices.ContainsFunc(l.Cells, func(c *cell) bool { return floor(c) == l && !slices.Contains(group, c) })
-		if isShared = isShared || t.section(l, nil, "config", ic.LayoutKey) == nil; !isShared && !slices.Contains(homes, l) {
-			homes = append(homes, l)
-		}
-		return isShared
-	})
-	if len(rest) > 0 {
-		homes = append(homes, t.homes(rest, floor)...)
-	}
-	return homes
 }

@@ -33,7 +33,7 @@ func (t *tidier) cleanUpAfter(removed []*render.Cell) {
 	}
 	unused := t.namesOnlyIn(removed, left)
 	for _, c := range left {
-		t.spare[c] = unused
+		t.maybeUnusedParams[c] = unused
 	}
 	t.dropParams(left)
 }

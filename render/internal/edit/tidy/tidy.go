@@ -4,7 +4,8 @@
 // that nobody can read. So this package does some work before it, and some after:
 //
 //	layouts.go  keeps disk layouts whole: another value is a param, other partitions are another file
-//	variant.go  writes the fragment of a new variant at once, by say.go
+//	            (params.go, layoutfiles.go)
+//	variant.go  writes the fragment of a new variant at once, by restate.go
 //	parts.go    lets a variant use a part that it has, and leave one that it mostly takes back
 //	lists.go    edits an inherited list instead of replacing it
 //	barriers.go reports the overrides that still hide an inherited list
@@ -49,8 +50,8 @@ type tidier struct {
 	gained, lost map[*cell]facts
 	// touched has the paths in a layer at which an override may have become idle.
 	touched map[string]yamltree.Path
-	// spare are the params that a cell may no longer need.
-	spare map[*cell][]string
+	// maybeUnusedParams are the params that a cell used before the edit, and may no longer need.
+	maybeUnusedParams map[*cell][]string
 	// written has the fragments of the new cells.
 	written map[*cell]*layer
 	// moved has the files that values have moved from or to.
@@ -69,12 +70,12 @@ type Earlier struct {
 func Reach(ctx context.Context, set *changeset.Set, d *placement.Draft, earlier Earlier) ([]Barrier, error) {
 	t := &tidier{
 		Draft: d, set: set, isNew: map[*cell]bool{}, gained: map[*cell]facts{}, lost: map[*cell]facts{},
-		touched: map[string]yamltree.Path{}, spare: map[*cell][]string{}, moved: map[string]bool{},
+		touched: map[string]yamltree.Path{}, maybeUnusedParams: map[*cell][]string{}, moved: map[string]bool{},
 		written: map[*cell]*layer{}, before: map[*cell][2]*node{},
 	}
 	var edited, added []*cell
 	for _, c := range d.Cells {
-		if t.isNew[c] = c.Waits; c.Waits {
+		if t.isNew[c] = c.Deferred; c.Deferred {
 			added = append(added, c)
 		} else if !yamltree.Equal(c.Config, c.Want) {
 			raw, _, params := d.Current(c)
@@ -133,7 +134,7 @@ func (t *tidier) noteChanges(c *cell, oldRaw, oldParams *node) {
 	}
 	for _, name := range namesIn(oldRaw) {
 		if !slices.Contains(names, name) {
-			t.spare[c] = append(t.spare[c], name)
+			t.maybeUnusedParams[c] = append(t.maybeUnusedParams[c], name)
 		}
 	}
 	for _, e := range items.PairEntries(oldParams, params) {

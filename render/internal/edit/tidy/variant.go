@@ -32,7 +32,7 @@ func (t *tidier) addVariants(ctx context.Context, added []*cell, touched []yamlt
 // writeVariant gives a new cell a fragment with all that it has and does not inherit.
 func (t *tidier) writeVariant(ctx context.Context, c *cell) error {
 	for _, l := range filter(c.Layers, func(l *layer) bool { return len(l.Cells) == 1 }) {
-		t.spare[c] = append(t.spare[c], t.section(l, nil, "params").Keys()...) // they were copied
+		t.maybeUnusedParams[c] = append(t.maybeUnusedParams[c], t.section(l, nil, "params").Keys()...) // they were copied
 	}
 	own := t.own(c, t.lastWith(c, "config"))
 	t.reuseParts(c, own)

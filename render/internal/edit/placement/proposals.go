@@ -1,0 +1,116 @@
+package placement
+
+import (
+	"slices"
+
+	"tailor/internal/yamltree"
+	"tailor/matrix"
+	"tailor/render/internal/edit/cover"
+)
+
+// undoOverride proposes to delete the override that has given the cell its old value.
+func (d *Draft) undoOverride(_ *group, ch *change) []edit {
+	return d.undoings(ch, d.sites(ch.cell, ch.at))
+}
+
+// hasOrigin reports whether the change is to something that a source has: an old value, or the list item around it.
+func (ch *change) hasOrigin() bool { return ch.old != nil || ch.isInItem() }
+
+// editAtOrigin proposes to edit the lines that the old value comes from.
+func (d *Draft) editAtOrigin(_ *group, ch *change) []edit {
+	if !ch.hasOrigin() {
+		return nil
+	}
+	return d.inPlace(ch, d.sites(ch.cell, ch.at))
+}
+
+// addAtOrigin proposes to write a new key or item into the files that have the map or list around it.
+func (d *Draft) addAtOrigin(_ *group, ch *change) []edit {
+	if ch.hasOrigin() {
+		return nil
+	}
+	return d.inPlace(ch, d.sites(ch.cell, ch.at))
+}
+
+// editWithAnchors is [Draft.withAnchors] for a change of an old value.
+func (d *Draft) editWithAnchors(g *group, ch *change) []edit {
+	if ch.old == nil {
+		return nil
+	}
+	return d.withAnchors(g, ch)
+}
+
+// addWithAnchors is [Draft.withAnchors] for an addition.
+func (d *Draft) addWithAnchors(g *group, ch *change) []edit {
+	if ch.old != nil {
+		return nil
+	}
+	return d.withAnchors(g, ch)
+}
+
+// inExactLayer proposes overrides in the existing layers that apply to exactly the cells that need the change.
+func (d *Draft) inExactLayer(g *group, ch *change) (edits []edit) {
+	for _, l := range ch.cell.Layers {
+		if len(l.Cells) == len(g.open) && d.isWithin(l, g) {
+			edits = append(edits, d.overrides(ch, l)...)
+		}
+	}
+	return edits
+}
+
+// inExactFragment proposes overrides in a new fragment, if one path can name exactly the cells that need the change.
+func (d *Draft) inExactFragment(g *group, ch *change) []edit {
+	if layers := d.exactLayers(g); len(layers) == 1 {
+		return d.overrides(ch, layers[0])
+	}
+	return nil
+}
+
+// isWithin reports whether a layer exists, and all its cells need the change of a group.
+func (d *Draft) isWithin(l *Layer, g *group) bool {
+	exists := d.Tree(l.File) != nil || d.w.File(l.File) != nil
+	return exists && !slices.ContainsFunc(l.Cells, func(c *Cell) bool { return g.open[c] == nil })
+}
+
+// inPartialLayers proposes to repeat the change in an existing file that serves a part of its cells, and no other cell.
+func (d *Draft) inPartialLayers(g *group, ch *change) (edits []edit) {
+	if ch.old == nil {
+		edits = d.inPlace(ch, d.sites(ch.cell, ch.at))
+	}
+	for _, l := range ch.cell.Layers {
+		if d.isWithin(l, g) {
+			edits = append(edits, d.overrides(ch, l)...)
+		}
+	}
+	return edits
+}
+
+// inNewFragments divides the cells that are left among fragments, and proposes overrides in each for its first cell.
+func (d *Draft) inNewFragments(g *group, ch *change) []edit {
+	if g.fragments == nil {
+		g.fragments = map[*Cell]*Layer{}
+		for _, l := range d.exactLayers(g) {
+			g.fragments[l.Cells[0]] = l
+		}
+	}
+	if l := g.fragments[ch.cell]; l != nil {
+		return d.overrides(ch, l)
+	}
+	return nil
+}
+
+// exactLayers returns layers, new or existing, that together apply to exactly the cells that still need the change.
+func (d *Draft) exactLayers(g *group) []*Layer {
+	img := g.first.cell.image
+	some := make([]matrix.Cell, 0, len(g.open))
+	for ch := range g.each {
+		some = append(some, ch.cell.Cell.Values)
+	}
+	var out []*Layer
+	for _, f := range cover.Fragments(img.Matrix, some, img.Cells, len(yamltree.Lines(g.first.now))) {
+		if l := d.LayerFor(g.first.cell, f); l != nil {
+			out = append(out, l)
+		}
+	}
+	return out
+}
