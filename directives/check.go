@@ -10,9 +10,10 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// Check reports wrong directives in a document whose includes are replaced. usable is true if the section takes `$use`.
-func Check(root *yamltree.Node, usable bool) []diag.Diagnostic {
-	c := &checker{table: Table(), usable: usable, unresolved: map[source.Span]bool{}}
+// Check reports invalid directives in root, a document whose includes are already replaced. allowUse says whether the
+// section may contain `$use`.
+func Check(root *yamltree.Node, allowUse bool) []diag.Diagnostic {
+	c := &checker{table: Table(), allowUse: allowUse, unresolved: map[source.Span]bool{}}
 	if root.Has(yamltree.HasUnresolved) {
 		root.Walk(func(n *yamltree.Node) {
 			if n.IsUnresolved() {
@@ -21,7 +22,7 @@ func Check(root *yamltree.Node, usable bool) []diag.Diagnostic {
 		})
 	}
 	if root != nil {
-		c.value(root, around{})
+		c.checkValue(root, valueContext{})
 	}
 	return c.faults
 }
@@ -29,21 +30,21 @@ func Check(root *yamltree.Node, usable bool) []diag.Diagnostic {
 // checker is the state of [Check].
 type checker struct {
 	table      []Directive
-	usable     bool
-	unresolved map[source.Span]bool // the places of values that are not known yet
+	allowUse   bool
+	unresolved map[source.Span]bool // spans of includes that failed or depend on the cell
 	faults     []diag.Diagnostic
 }
 
-// around describes the place of a value.
-type around struct {
-	key    bool          // the value has a plain key
-	match  bool          // the value may be a `$match`
-	marker *yamltree.Key // the `$default` or `$force` around it
-	inList bool          // a list is between the value and the marker
-	unsure bool          // it is inside a wrong directive, which may have been meant to take a `$match`
+// valueContext describes what surrounds a value, which determines the directives that it may contain.
+type valueContext struct {
+	underKey       bool          // the value belongs to a plain map key
+	allowMatch     bool          // the value may be a `$match`
+	marker         *yamltree.Key // the enclosing `$default` or `$force`, or nil
+	inList         bool          // a list or another directive is between the value and marker
+	inBadDirective bool          // inside an invalid directive, which may have been meant to take a `$match`
 }
 
-// fail adds an error, unless it is about a value that is not known yet.
+// fail records d, unless one of its labels points at an unresolved include, whose value is not known yet.
 func (c *checker) fail(d diag.Diagnostic) {
 	if !slices.ContainsFunc(d.Labels, func(l diag.Label) bool { return c.unresolved[l.Span] }) {
 		c.faults = append(c.faults, d)
@@ -54,19 +55,20 @@ func (c *checker) report(code diag.Code, at source.Span, message, help string) {
 	c.fail(diag.New(code, at, message, help))
 }
 
-// malformed reports a wrong value of a directive.
-func (c *checker) malformed(at source.Span, message, help string) {
+// reportBadValue reports a wrong value of a directive.
+func (c *checker) reportBadValue(at source.Span, message, help string) {
 	c.report(CodeDirectiveValue, at, message, help)
 }
 
-func (c *checker) value(n *yamltree.Node, a around) {
+// checkValue checks the directives in n and in all values below it.
+func (c *checker) checkValue(n *yamltree.Node, a valueContext) {
 	switch {
 	case !n.Has(yamltree.HasDirective):
 	case n.Kind == yamltree.Scalar:
-		c.unsets(n.Span, a)
+		c.checkUnset(n.Span, a)
 	case n.Kind == yamltree.List:
 		for _, item := range n.Items {
-			c.value(item, around{match: a.match, marker: a.marker, inList: true, unsure: a.unsure})
+			c.checkValue(item, valueContext{allowMatch: a.allowMatch, marker: a.marker, inList: true, inBadDirective: a.inBadDirective})
 			if isMarker(item) {
 				key := item.Entries[0].Key
 				c.report(CodeMisplacedMarker, key.Span, "`"+key.Name+"` cannot mark an item of a list",
@@ -74,73 +76,76 @@ func (c *checker) value(n *yamltree.Node, a around) {
 			}
 		}
 	default:
-		c.entries(n, a)
+		c.checkMap(n, a)
 	}
 }
 
-func (c *checker) entries(n *yamltree.Node, a around) {
+// checkMap checks the map n: as directives if its keys are a valid set of directives, and otherwise as plain entries.
+func (c *checker) checkMap(n *yamltree.Node, a valueContext) {
 	use := n.Index(KeyUse)
 	if use >= 0 {
-		c.use(n, n.Entries[use], a)
+		c.checkUse(n, n.Entries[use], a)
 	}
-	if use >= 0 || !slices.ContainsFunc(n.Entries, isDirectiveKey) || !c.keys(n) {
+	if use >= 0 || !slices.ContainsFunc(n.Entries, isDirectiveKey) || !c.checkKeys(n) {
 		for _, e := range n.Entries {
 			if e.Key.Name != KeyUse {
-				c.value(e.Value, around{key: true, marker: a.marker, inList: a.inList, unsure: a.unsure || isDirectiveKey(e)})
+				c.checkValue(e.Value, valueContext{underKey: true, marker: a.marker, inList: a.inList, inBadDirective: a.inBadDirective || isDirectiveKey(e)})
 			}
 		}
 		return
 	}
 	for _, e := range n.Entries {
-		c.directive(e, a)
+		c.checkDirective(e, a)
 	}
 }
 
+// isDirectiveKey reports whether the key of e starts with `$` and is not `$use`.
 func isDirectiveKey(e yamltree.Entry) bool {
 	return strings.HasPrefix(e.Key.Name, "$") && e.Key.Name != KeyUse
 }
 
-// directive checks a directive and its value.
-func (c *checker) directive(e yamltree.Entry, a around) {
-	row := named(e.Key.Name)
+// checkDirective checks a directive and its value.
+func (c *checker) checkDirective(e yamltree.Entry, a valueContext) {
+	row := lookupDirective(e.Key.Name)
 	if v := e.Value; row.Value == onlyTrue && (v.Kind != yamltree.Scalar || v.Type != yamltree.Bool || v.Value != "true") {
-		c.malformed(v.Span, "the value of `"+row.Name+"` must be `true`", onlyTrueHelp(row.Name, v))
+		c.reportBadValue(v.Span, "the value of `"+row.Name+"` must be `true`", onlyTrueHelp(row.Name, v))
 		return
 	}
-	inner := around{marker: a.marker, inList: true, match: row.Value == named(KeyRemove).Value}
+	inner := valueContext{marker: a.marker, inList: true, allowMatch: row.Value == lookupDirective(KeyRemove).Value}
 	switch e.Key.Name {
 	case KeySet, KeyReplace:
-		c.plainOnly(e.Key, a)
+		c.rejectMarker(e.Key, a)
 	case KeyUnset:
-		c.unsets(e.Key.Span, a)
+		c.checkUnset(e.Key.Span, a)
 		return
 	case KeyDefault, KeyForce:
-		inner = around{marker: e.Key}
+		inner = valueContext{marker: e.Key}
 	case KeyMatch:
-		c.match(e, a)
+		c.checkMatch(e, a)
 		return
 	case KeyInclude, KeyText:
 		c.report(CodeMisplacedInclude, e.Value.Span, "`"+e.Key.Name+"` cannot be used here",
 			"use it under `config`, `base` or `outputs`, or write the values out")
 		return
 	case KeyMerge:
-		c.merge(e.Value, inner)
+		c.checkMerge(e.Value, inner)
 		return
 	case KeyInsert:
-		c.insert(e.Value, inner)
+		c.checkInsert(e.Value, inner)
 		return
 	}
 	before := len(c.faults)
-	c.value(e.Value, inner)
-	if v := inBody(e.Value); row.TakesList() && v.Kind != yamltree.List && len(c.faults) == before {
+	c.checkValue(e.Value, inner)
+	if v := unwrapOperand(e.Value); row.TakesList() && v.Kind != yamltree.List && len(c.faults) == before {
 		c.fail(faultAt(CodeDirectiveValue, v, "the value of `"+e.Key.Name+"` must be a list, not "+Shown(v),
-			"write `"+e.Key.Name+": "+inList(v)+"`"))
+			"write `"+e.Key.Name+": "+flowListText(v)+"`"))
 	}
 }
 
-// inBody returns the value that a directive gets: without `$set` and the like around it, which have nothing to change
-// there. An edit of a list becomes an empty list, because it makes one.
-func inBody(n *yamltree.Node) *yamltree.Node {
+// unwrapOperand returns the value that a directive receives from its operand n. It strips `$set`, `$replace`,
+// `$default` and `$force`, which have no effect there. Any other directive is taken for a list edit, and yields an
+// empty list because its result is a list.
+func unwrapOperand(n *yamltree.Node) *yamltree.Node {
 	for IsDirective(n) {
 		switch n.Entries[0].Key.Name {
 		case KeySet, KeyReplace, KeyDefault, KeyForce:
@@ -152,17 +157,17 @@ func inBody(n *yamltree.Node) *yamltree.Node {
 	return n
 }
 
-// unsets checks the place of an `$unset`.
-func (c *checker) unsets(at source.Span, a around) {
-	if !a.key && (a.marker == nil || a.inList) { // otherwise plainOnly reports it
+// checkUnset reports an `$unset` that is not the value of a key, or that is inside `$default` or `$force`.
+func (c *checker) checkUnset(at source.Span, a valueContext) {
+	if !a.underKey && (a.marker == nil || a.inList) { // otherwise rejectMarker reports it
 		c.report(CodeMisplacedUnset, at, "`$unset` must be the value of a key",
 			"write `key: $unset` to remove a key, `$remove` for items of a list, or quote it to mean the text")
 	}
-	c.plainOnly(&yamltree.Key{Name: KeyUnset, Span: at}, a)
+	c.rejectMarker(&yamltree.Key{Name: KeyUnset, Span: at}, a)
 }
 
-// plainOnly reports a `$default` or `$force` around a directive that cannot have a priority.
-func (c *checker) plainOnly(key *yamltree.Key, a around) {
+// rejectMarker reports a `$default` or `$force` around a directive that cannot have a priority.
+func (c *checker) rejectMarker(key *yamltree.Key, a valueContext) {
 	if a.marker == nil || a.inList {
 		return
 	}
@@ -172,15 +177,16 @@ func (c *checker) plainOnly(key *yamltree.Key, a around) {
 	c.fail(d)
 }
 
-// keys checks the keys of a map with directives. It returns true if all of them may be there.
-func (c *checker) keys(n *yamltree.Node) bool {
+// checkKeys checks that the directives in the map n are known and may share a map with its other keys. It returns true
+// if it reported no fault.
+func (c *checker) checkKeys(n *yamltree.Node) bool {
 	before := len(c.faults)
 	names := make([]string, 0, len(c.table))
-	var shared []string
+	var listEdits []string
 	for i := range c.table {
 		names = append(names, c.table[i].Name)
 		if c.table[i].EditsList() {
-			shared = append(shared, c.table[i].Name)
+			listEdits = append(listEdits, c.table[i].Name)
 		}
 	}
 	var plain, alone *yamltree.Key
@@ -192,8 +198,8 @@ func (c *checker) keys(n *yamltree.Node) bool {
 			c.report(CodeReservedDirective, e.Key.Span, "the directive `"+name+"` is reserved",
 				"put what differs into a fragment, such as `by-edition/pro.yaml`")
 		case name != KeyMatch && !slices.Contains(names, name):
-			c.report(CodeUnknownDirective, e.Key.Span, "unknown directive `"+name+"`", unknownHelp(e, names))
-		case !slices.Contains(shared, name):
+			c.report(CodeUnknownDirective, e.Key.Span, "unknown directive `"+name+"`", unknownDirectiveHelp(e, names))
+		case !slices.Contains(listEdits, name):
 			alone = cmp.Or(alone, e.Key)
 		}
 	}
@@ -204,7 +210,7 @@ func (c *checker) keys(n *yamltree.Node) bool {
 	switch {
 	case plain != nil:
 		d := diag.New(CodeMixedKeys, first.Span,
-			"the directive `"+first.Name+"` and the plain key `"+plain.Name+"` cannot be in one map", mixedHelp(first.Name))
+			"the directive `"+first.Name+"` and the plain key `"+plain.Name+"` cannot be in one map", mixedKeysHelp(first.Name))
 		d.Labels = append(d.Labels, diag.Label{Span: plain.Span, Text: "plain key"})
 		c.fail(d)
 	case alone != nil:
@@ -219,14 +225,14 @@ func (c *checker) keys(n *yamltree.Node) bool {
 	return len(c.faults) == before
 }
 
-// use checks the `$use` of a map, and its parts.
-func (c *checker) use(n *yamltree.Node, use yamltree.Entry, a around) {
+// checkUse checks the `$use` of a map, and its parts.
+func (c *checker) checkUse(n *yamltree.Node, use yamltree.Entry, a valueContext) {
 	at := label(use.Value, "")
 	fault := func(message, help string, others ...diag.Label) {
 		c.fail(diag.Diagnostic{Code: CodeMisplacedUse, Message: message, Help: help,
 			Labels: append([]diag.Label{at}, others...)})
 	}
-	if !c.usable {
+	if !c.allowUse {
 		fault("`$use` cannot be used here", "use it under `config`")
 		return
 	}
@@ -250,19 +256,20 @@ func (c *checker) use(n *yamltree.Node, use yamltree.Entry, a around) {
 			c.fail(d)
 			continue
 		}
-		if first := use.Value.Index(e.Key.Name); first < i && sameInAllCells(use.Value.Entries[first], e) {
+		if first := use.Value.Index(e.Key.Name); first < i && samePartInAllCells(use.Value.Entries[first], e) {
 			d := diag.New(CodeUsedTwice, e.Key.Span, "this map already uses `"+path+"`",
 				"remove one of the two: a part is merged once")
 			d.Severity = diag.Warning
 			d.Labels = append(d.Labels, diag.Label{Span: use.Value.Entries[first].Key.Span, Text: "first here"})
 			c.fail(d)
 		}
-		c.value(e.Value, around{key: true})
+		c.checkValue(e.Value, valueContext{underKey: true})
 	}
 }
 
-// sameInAllCells reports whether two items of a `$use` that are one part in this cell are so in any cell.
-func sameInAllCells(a, b yamltree.Entry) bool {
+// samePartInAllCells reports whether a and b, two items of a `$use` that resolve to the same part in this cell, do so
+// in every cell: their paths and params are written identically or contain no `${name}`.
+func samePartInAllCells(a, b yamltree.Entry) bool {
 	written := func(part yamltree.Entry) string {
 		texts := []string{part.Key.Span.Text()}
 		if via := part.Value.Via; via != nil {

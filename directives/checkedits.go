@@ -8,68 +8,70 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// match checks a `{ $match: MAP }`.
-func (c *checker) match(e yamltree.Entry, a around) {
+// checkMatch checks a `{ $match: MAP }`.
+func (c *checker) checkMatch(e yamltree.Entry, a valueContext) {
 	const help = "write `$match: { name: ... }` with the entries that tell the item from the others"
 	switch body := e.Value; {
-	case !a.match && !a.unsure:
+	case !a.allowMatch && !a.inBadDirective:
 		c.report(CodeMisplacedMatch, e.Key.Span, "`$match` cannot be used here",
 			"use it as an item of `$remove`, or as `before` or `after` in `$insert`")
 	case body.Kind != yamltree.Map:
-		c.malformed(body.Span, "the value of `$match` must be a map of plain entries, not "+Shown(body), help)
+		c.reportBadValue(body.Span, "the value of `$match` must be a map of plain entries, not "+Shown(body), help)
 	case len(body.Entries) == 0:
-		c.malformed(body.Span, "the map of `$match` is empty", help)
+		c.reportBadValue(body.Span, "the map of `$match` is empty", help)
 	case body.Has(yamltree.HasDirective):
-		c.malformed(body.Span, "the map of `$match` must have plain entries, without directives", help)
+		c.reportBadValue(body.Span, "the map of `$match` must have plain entries, without directives", help)
 	}
 }
 
-// fields checks a value that is a map with `items` and one of two other keys. It returns the items.
-func (c *checker) fields(n *yamltree.Node, a around, name, one, other string) (items *yamltree.Node, ok bool) {
+// checkEditFields checks that n, the value of the directive name, is a map with `items` and exactly one of the keys one
+// and other. It returns the value of `items`; ok is false if it reported a fault.
+func (c *checker) checkEditFields(n *yamltree.Node, a valueContext, name, one, other string) (items *yamltree.Node, ok bool) {
 	keys := []string{one, other, "items"}
 	example := map[string]string{KeyMerge: "$merge: { key: NAME, items: [...] }",
 		KeyInsert: "$insert: { before: ITEM, items: [...] }"}[name]
 	before := len(c.faults)
 	if n.Kind != yamltree.Map {
-		c.malformed(n.Span, "the value of `"+name+"` must be a map, not "+Shown(n), "write `"+example+"`")
+		c.reportBadValue(n.Span, "the value of `"+name+"` must be a map, not "+Shown(n), "write `"+example+"`")
 		return nil, false
 	}
 	for _, e := range n.Entries {
 		if !slices.Contains(keys, e.Key.Name) {
-			c.malformed(e.Key.Span, "unknown key `"+e.Key.Name+"` in `"+name+"`",
+			c.reportBadValue(e.Key.Span, "unknown key `"+e.Key.Name+"` in `"+name+"`",
 				diag.Suggest(e.Key.Name, keys, "write `"+example+"`"))
 		}
 	}
 	if items = n.Get("items"); items == nil && len(c.faults) == before {
-		c.malformed(n.Span, "`"+name+"` needs `items`", "write `"+example+"`")
+		c.reportBadValue(n.Span, "`"+name+"` needs `items`", "write `"+example+"`")
 	}
 	if len(c.faults) > before {
 		return nil, false
 	}
 	if (n.Get(one) == nil) == (n.Get(other) == nil) {
-		c.malformed(n.Span, "`"+name+"` needs either `"+one+"` or `"+other+"`", "write `"+example+"`")
+		c.reportBadValue(n.Span, "`"+name+"` needs either `"+one+"` or `"+other+"`", "write `"+example+"`")
 		return nil, false
 	}
-	c.value(items, around{marker: a.marker, inList: true})
-	if list := inBody(items); list.Kind != yamltree.List && len(c.faults) == before {
-		c.malformed(list.Span, "the `items` of `"+name+"` must be a list, not "+Shown(list), "write `items: [...]`")
+	c.checkValue(items, valueContext{marker: a.marker, inList: true})
+	if list := unwrapOperand(items); list.Kind != yamltree.List && len(c.faults) == before {
+		c.reportBadValue(list.Span, "the `items` of `"+name+"` must be a list, not "+Shown(list), "write `items: [...]`")
 	}
 	return items, len(c.faults) == before
 }
 
-func (c *checker) merge(n *yamltree.Node, a around) {
-	items, ok := c.fields(n, a, KeyMerge, "key", "index")
+// checkMerge checks the value of a `$merge`: its `key` or `index`, and its items.
+func (c *checker) checkMerge(n *yamltree.Node, a valueContext) {
+	items, ok := c.checkEditFields(n, a, KeyMerge, "key", "index")
 	if !ok {
 		return
 	}
 	key, index := n.Get("key"), n.Get("index")
 	switch {
 	case key != nil && len(keyNames(key)) == 0:
-		c.malformed(key.Span, "the `key` of `$merge` must be a name or a list of names, not "+Shown(key),
+		c.reportBadValue(key.Span, "the `key` of `$merge` must be a name or a list of names, not "+Shown(key),
 			"write `key: id`, or `key: [type, name]`")
 		return
-	case index != nil && position(index) < 0:
-		c.malformed(index.Span, "the `index` of `$merge` must be a position, not "+Shown(index),
+	case index != nil && parseIndex(index) < 0:
+		c.reportBadValue(index.Span, "the `index` of `$merge` must be a position, not "+Shown(index),
 			"write `index: 0` for the first item")
 		return
 	}
@@ -78,23 +80,23 @@ func (c *checker) merge(n *yamltree.Node, a around) {
 		if item.Kind != yamltree.Map || IsDirective(item) {
 			c.fail(faultAt(CodeDirectiveValue, item, "an item of `$merge` must be a map, not "+Shown(item),
 				"write the fields that change, or use `$append`"))
-		} else if _, ok := identity(item, names); !ok && key != nil && !key.Has(yamltree.HasUnresolved) {
+		} else if _, ok := itemKey(item, names); !ok && key != nil && !key.Has(yamltree.HasUnresolved) {
 			c.fail(faultAt(CodeDirectiveValue, item, "this item needs a scalar "+diag.List(names),
 				"write "+diag.List(names)+" as in the item that it belongs to"))
 		}
 	}
-	if d := repeatedKey(items.Items, names); d != nil && !items.Has(yamltree.HasUnresolved) {
+	if d := repeatedKeyFault(items.Items, names); d != nil && !items.Has(yamltree.HasUnresolved) {
 		c.fail(*d)
 	}
 }
 
-// insert checks the value of an `$insert`: one map, or a list of them.
-func (c *checker) insert(n *yamltree.Node, a around) {
+// checkInsert checks the value of an `$insert`: one map, or a list of them.
+func (c *checker) checkInsert(n *yamltree.Node, a valueContext) {
 	for _, n := range insertsOf(n) {
-		c.fields(n, a, KeyInsert, "before", "after")
+		c.checkEditFields(n, a, KeyInsert, "before", "after")
 		for _, name := range []string{"before", "after"} {
 			if anchor := n.Get(name); anchor != nil {
-				c.value(anchor, around{match: true, marker: a.marker, inList: true})
+				c.checkValue(anchor, valueContext{allowMatch: true, marker: a.marker, inList: true})
 			}
 		}
 	}
@@ -118,8 +120,9 @@ func keyNames(n *yamltree.Node) []string {
 	return out
 }
 
-// position reads an index of a list. It returns -1 for anything else.
-func position(n *yamltree.Node) int {
+// parseIndex returns n as a list index. The result is negative unless n is a decimal integer from 0 to 99999, without a
+// sign or leading zeros.
+func parseIndex(n *yamltree.Node) int {
 	const most = 99_999
 	at, err := strconv.Atoi(n.Value)
 	if n.Kind != yamltree.Scalar || n.Type != yamltree.Int || err != nil || strconv.Itoa(at) != n.Value || at > most {

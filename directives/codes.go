@@ -16,10 +16,10 @@ const (
 	CodeIncludeBudget     diag.Code = "T0410" // a set of includes that expand to too many nodes
 	CodeIncludeName       diag.Code = "T0418" // a `${name}` in the path of an include that cannot be used there
 	CodeMisplacedMarker   diag.Code = "T0440" // a `$default` or `$force` where it has no effect
-	CodeItemKey           diag.Code = "T0450" // an item to merge by key that fits no single place
-	CodeRepeatedKey       diag.Code = "T0451" // a key that two items to merge have
+	CodeItemKey           diag.Code = "T0450" // an item to merge whose key matches several list items
+	CodeRepeatedKey       diag.Code = "T0451" // two items to merge that have the same key
 	CodeItemPosition      diag.Code = "T0452" // a position that the list does not have
-	CodeAnchor            diag.Code = "T0453" // an anchor of `$insert` that fits no item, or several
+	CodeAnchor            diag.Code = "T0453" // an anchor of `$insert` that matches no item, or several
 	CodeMisplacedMatch    diag.Code = "T0454" // a `$match` that is neither in `$remove` nor an anchor
 	CodeUnkeyedItem       diag.Code = "T0455" // an item without keys in a list that a policy merges by key
 
@@ -31,7 +31,7 @@ const (
 	CodeUndefinedName       diag.Code = "T0501" // a `${name}` that is not an axis, a param or a built-in
 	CodeEmptyName           diag.Code = "T0502" // `${}`
 	CodeUnterminated        diag.Code = "T0503" // a `${` without its `}`
-	CodeParamCycle          diag.Code = "T0504" // a param that needs itself
+	CodeParamCycle          diag.Code = "T0504" // a param that depends on itself
 	CodeParamShape          diag.Code = "T0505" // a param that is used in a text and is not a scalar with a value
 	CodeUnavailableName     diag.Code = "T0506" // a built-in that is not known yet where it is used
 	CodeInterpolationBudget diag.Code = "T0507" // an interpolation that makes too much text

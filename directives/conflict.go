@@ -17,35 +17,35 @@ type Fault struct {
 	Unordered bool
 }
 
-// conflict returns the error about contributions that do not agree. The last one is its primary place.
-func conflict(at *place, from []Contribution) Fault {
+// conflictFault returns the error for contributions that cannot be combined. Its primary label points at the last one.
+func conflictFault(at *pathState, from []Contribution) Fault {
 	last := from[len(from)-1]
-	d := diag.Diagnostic{Code: CodeConflict, Path: at.path, Message: conflictMessage(at, from), Notes: notes(from),
+	d := diag.Diagnostic{Code: CodeConflict, Path: at.path, Message: conflictMessage(at, from), Notes: conflictNotes(from),
 		Help: conflictHelp(at, from)}
-	ranked := slices.ContainsFunc(from, func(c Contribution) bool { return c.highest(none) != last.highest(none) })
+	mixedPriorities := slices.ContainsFunc(from, func(c Contribution) bool { return c.highestPriority(none) != last.highestPriority(none) })
 	for i, c := range slices.Backward(from) {
 		text := Shown(c.Node)
-		if ranked || c.highest(none) == Forced {
-			text += c.highest(none).By()
+		if mixedPriorities || c.highestPriority(none) == Forced {
+			text += c.highestPriority(none).By()
 		}
 		if i < len(from)-1 {
 			text += " set here"
 		}
-		d.Labels = append(d.Labels, label(Visible(c.Node), text+because(c.Layer)))
+		d.Labels = append(d.Labels, label(Visible(c.Node), text+reasonSuffix(c.Layer)))
 	}
 	return Fault{Diagnostic: d}
 }
 
-// unordered returns the error about two different scalars under `scalar: last` whose layers have the same rank.
-func unordered(at *place, from []Contribution) Fault {
-	f := conflict(at, from)
+// unorderedFault returns the error about two different scalars under `scalar: last` whose layers have the same rank.
+func unorderedFault(at *pathState, from []Contribution) Fault {
+	f := conflictFault(at, from)
 	f.Unordered = true
 	f.Notes = []string{"`scalar: last` lets the later fragment win, but these two have equal rank"}
 	f.Help = "write the value into a more specific fragment, or into one of the two only"
 	return f
 }
 
-func conflictMessage(at *place, from []Contribution) string {
+func conflictMessage(at *pathState, from []Contribution) string {
 	name := "`" + at.path + "`"
 	if at.path == "" {
 		name = "the whole document"
@@ -63,7 +63,7 @@ func conflictMessage(at *place, from []Contribution) string {
 	return "conflicting shapes for " + name + ": " + strings.Join(kinds[:last], ", ") + " and " + kinds[last]
 }
 
-// By returns " by default", " by force", or "" for a plain value.
+// By returns a suffix for messages: " by default", " by force", or "" for a plain value.
 func (p Priority) By() string {
 	switch p {
 	case Default:
@@ -75,21 +75,23 @@ func (p Priority) By() string {
 	}
 }
 
-func because(l *Layer) string {
+// reasonSuffix returns the reason of l as a suffix for a label, such as " (edition=pro)", or "" if l has none.
+func reasonSuffix(l *Layer) string {
 	if l.Reason == "" {
 		return ""
 	}
 	return " (" + l.Reason + ")"
 }
 
-// notes explains why scalars that look equal differ.
-func notes(from []Contribution) []string {
+// conflictNotes explains why the first and last contribution conflict if they are scalars that look equal, such as `1`
+// and `"1"`. Otherwise it returns nil.
+func conflictNotes(from []Contribution) []string {
 	a, b := from[0].Node, from[len(from)-1].Node
 	if a.Kind != yamltree.Scalar || b.Kind != yamltree.Scalar {
 		return nil
 	}
 	if a.Type != b.Type && a.Value == b.Value {
-		return []string{Shown(a) + " is " + article(a.Type) + " and " + Shown(b) + " is " + article(b.Type) +
+		return []string{Shown(a) + " is " + typeWithArticle(a.Type) + " and " + Shown(b) + " is " + typeWithArticle(b.Type) +
 			": Image Customizer tells them apart"}
 	}
 	x, err := strconv.ParseFloat(a.Value, 64)
@@ -101,7 +103,8 @@ func notes(from []Contribution) []string {
 	return nil
 }
 
-func article(t yamltree.Type) string {
+// typeWithArticle returns the name of t for use in a sentence, such as "a string" or "null".
+func typeWithArticle(t yamltree.Type) string {
 	switch t {
 	case yamltree.Null:
 		return "null"
@@ -112,13 +115,14 @@ func article(t yamltree.Type) string {
 	}
 }
 
-// inFlow returns a scalar as it can be written between braces, and "..." for any other value.
-func inFlow(n *yamltree.Node) string {
+// flowText returns the scalar n as it can be written inside `{ }` or `[ ]`, for use in a help text. It returns "..."
+// for other values, and for scalars that are null, long, multi-line, or filled in from a part's params.
+func flowText(n *yamltree.Node) string {
 	const longest = 60
 	text := n.Span.Text()
 	switch {
 	case n.Kind != yamltree.Scalar, n.IsNull(), strings.Contains(text, "\n"), len(text) > longest,
-		strings.Contains(text, "${") && !n.Has(yamltree.HasTemplate): // with a param of a part
+		strings.Contains(text, "${") && !n.Has(yamltree.HasTemplate): // a part's param was filled in
 		return "..."
 	case n.Style == yamltree.Plain && strings.ContainsAny(text, ",[]{}"):
 		return "'" + strings.ReplaceAll(text, "'", "''") + "'"
@@ -126,15 +130,16 @@ func inFlow(n *yamltree.Node) string {
 	return text
 }
 
-// inList returns a list with a scalar as its only item, and `[...]` for null and other values.
-func inList(n *yamltree.Node) string {
+// flowListText returns n as a one-item list for a help text, such as `[vim]`, or `[...]` if flowText cannot show n.
+func flowListText(n *yamltree.Node) string {
 	if n.IsNull() {
 		return "[...]"
 	}
-	return "[" + inFlow(n) + "]"
+	return "[" + flowText(n) + "]"
 }
 
-// Visible returns the node to point at for a contribution: the value of a single directive, else the node itself.
+// Visible returns the node that a diagnostic about the contribution n should point at: n without the single directives
+// around it, such as `x` for `{ $set: x }`.
 func Visible(n *yamltree.Node) *yamltree.Node {
 	for IsDirective(n) && len(n.Entries) == 1 {
 		n = n.Entries[0].Value
@@ -142,8 +147,8 @@ func Visible(n *yamltree.Node) *yamltree.Node {
 	return n
 }
 
-// Shown returns a contribution as messages show it: a scalar as it is written, edits of a list by their directives,
-// other values by their kind.
+// Shown formats the contribution n for a message: a scalar as it is written, list edits by the names of their
+// directives, and other values by their kind, such as "a map".
 func Shown(n *yamltree.Node) string {
 	if n = Body(n); IsDirective(n) {
 		names := make([]string, len(n.Entries))
@@ -162,22 +167,23 @@ func Shown(n *yamltree.Node) string {
 	if n.Type == yamltree.Null && text == "" {
 		return "null"
 	}
-	return "`" + short(text) + "`"
+	return "`" + truncate(text) + "`"
 }
 
-// ShownText returns a string whose names are filled in as messages show it: as the config has it.
+// ShownText formats a scalar for a message as it appears in the config. Unlike [Shown], it does not use the source
+// text, so it suits strings whose names are filled in.
 func ShownText(n *yamltree.Node) string {
 	if n.Type == yamltree.Null {
 		return Shown(n)
 	}
 	if n.Style == yamltree.Literal || n.Style == yamltree.Folded || n.Style == yamltree.Whole {
-		return "`" + short(n.Value) + "`"
+		return "`" + truncate(n.Value) + "`"
 	}
-	return "`" + short(strings.TrimSuffix(string(yamltree.Append(nil, n)), "\n")) + "`"
+	return "`" + truncate(strings.TrimSuffix(string(yamltree.Append(nil, n)), "\n")) + "`"
 }
 
-// short returns the start of the first line of a text.
-func short(text string) string {
+// truncate returns the first line of text, cut to 60 columns, with "..." appended if anything was omitted.
+func truncate(text string) string {
 	const longest = 60
 	line, _, more := strings.Cut(text, "\n")
 	columns := 0
@@ -193,12 +199,12 @@ func short(text string) string {
 	return text
 }
 
-// label makes a label at a node, with the includes that brought it.
+// label returns a label that points at n and lists the includes through which n was loaded.
 func label(n *yamltree.Node, text string) diag.Label {
 	return diag.Label{Span: n.Span, Text: text, Via: n.Via.Sites()}
 }
 
-// faultAt makes an error at a node, with the includes that brought it.
+// faultAt returns an error that points at n and lists the includes through which n was loaded.
 func faultAt(code diag.Code, n *yamltree.Node, message, help string) diag.Diagnostic {
 	d := diag.New(code, n.Span, message, help)
 	d.Labels[0].Via = n.Via.Sites()

@@ -7,42 +7,44 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// Finder finds the items of a list that a `$remove` or an anchor names: by the whole item, or by a `$match` with some
-// of its entries. It is not safe for concurrent use.
+// Finder finds the items of a list that an item of `$remove` or an anchor of `$insert` matches: by equality, or by a
+// `$match` with a subset of the item's entries. It is not safe for concurrent use.
 type Finder struct {
 	items   []*yamltree.Node
-	whole   map[string][]int // positions of the first items, by their data
-	entries map[string][]int // the same by the data of each entry
-	folded  *Finder          // for the items with folded texts; made when it is needed
+	byValue map[string][]int // positions of items[:valuesIndexed], by dataKey
+	byEntry map[string][]int // positions of items[:entriesIndexed], by entryKey; "" has them all
+	folded  *Finder          // over the items after fold; created lazily
 
-	searches, inWhole, inEntries int
+	scans, valuesIndexed, entriesIndexed int
 }
 
-// fewSearches is how often something is searched from its start before it gets an index, which costs as much.
-const fewSearches = 16
+// maxScans is the number of linear scans after which a Finder builds an index, which costs about as much as those
+// scans.
+const maxScans = 16
 
 // NewFinder makes a Finder for the items of a merged list.
 func NewFinder(items []*yamltree.Node) *Finder { return &Finder{items: items} }
 
-// Find returns the positions of the items that an item of a directive names.
+// Find returns the positions of the items that item matches. item is a `$match`, or a value to compare for equality.
 func (f *Finder) Find(item *yamltree.Node) []int {
 	if !isMatch(item) {
-		if item.Has(yamltree.HasDirective) { // its directives have nothing to change
+		if item.Has(yamltree.HasDirective) { // evaluate its directives without an inherited value
 			alone := Contribution{Node: item, Layer: &Layer{}, Priority: Plain}
-			item = New(nil).merge(&place{}, []Contribution{alone}).node
+			item = New(nil).merge(&pathState{}, []Contribution{alone}).node
 		}
-		return f.equal(item)
+		return f.findEqual(item)
 	}
-	part := item.Entries[0].Value
-	matches := func(n *yamltree.Node) bool { return n.Kind == yamltree.Map && contains(n, part) }
-	if f.searches < fewSearches {
-		return f.search(matches)
+	subset := item.Entries[0].Value
+	matches := func(n *yamltree.Node) bool { return n.Kind == yamltree.Map && containsEntries(n, subset) }
+	if f.scans < maxScans {
+		return f.scan(matches)
 	}
-	return slices.DeleteFunc(slices.Clone(f.candidates(part)), func(i int) bool { return !matches(f.items[i]) })
+	return slices.DeleteFunc(slices.Clone(f.candidates(subset)), func(i int) bool { return !matches(f.items[i]) })
 }
 
-func (f *Finder) search(matches func(*yamltree.Node) bool) (found []int) {
-	f.searches++
+// scan returns the positions of the items that satisfy matches, by a linear search, and increments f.scans.
+func (f *Finder) scan(matches func(*yamltree.Node) bool) (found []int) {
+	f.scans++
 	for i, n := range f.items {
 		if matches(n) {
 			found = append(found, i)
@@ -51,45 +53,47 @@ func (f *Finder) search(matches func(*yamltree.Node) bool) (found []int) {
 	return found
 }
 
-// equal returns the positions of the items that are equal to a value.
-func (f *Finder) equal(value *yamltree.Node) []int {
-	if f.searches < fewSearches {
-		return f.search(func(n *yamltree.Node) bool { return yamltree.Equal(n, value) })
+// findEqual returns the positions of the items that are equal to a value.
+func (f *Finder) findEqual(value *yamltree.Node) []int {
+	if f.scans < maxScans {
+		return f.scan(func(n *yamltree.Node) bool { return yamltree.Equal(n, value) })
 	}
-	if f.whole == nil {
-		f.whole = make(map[string][]int, len(f.items))
+	if f.byValue == nil {
+		f.byValue = make(map[string][]int, len(f.items))
 	}
-	for ; f.inWhole < len(f.items); f.inWhole++ {
-		key := data(f.items[f.inWhole])
-		f.whole[key] = append(f.whole[key], f.inWhole)
+	for ; f.valuesIndexed < len(f.items); f.valuesIndexed++ {
+		key := dataKey(f.items[f.valuesIndexed])
+		f.byValue[key] = append(f.byValue[key], f.valuesIndexed)
 	}
-	return f.whole[data(value)]
+	return f.byValue[dataKey(value)]
 }
 
-// candidates returns the positions of the items that have the rarest entry of a map. Entries that are maps do not
-// count, because they may match in part.
-func (f *Finder) candidates(part *yamltree.Node) []int {
-	if f.entries == nil {
-		f.entries = map[string][]int{}
+// candidates returns the positions of the items that may match subset, the map of a `$match`: those that have its
+// rarest entry. Entries whose values are maps are ignored, because they can match partially.
+func (f *Finder) candidates(subset *yamltree.Node) []int {
+	if f.byEntry == nil {
+		f.byEntry = map[string][]int{}
 	}
-	for ; f.inEntries < len(f.items); f.inEntries++ {
-		f.entries[""] = append(f.entries[""], f.inEntries)
-		for _, e := range f.items[f.inEntries].Entries {
-			f.entries[entryData(e)] = append(f.entries[entryData(e)], f.inEntries)
+	for ; f.entriesIndexed < len(f.items); f.entriesIndexed++ {
+		f.byEntry[""] = append(f.byEntry[""], f.entriesIndexed)
+		for _, e := range f.items[f.entriesIndexed].Entries {
+			f.byEntry[entryKey(e)] = append(f.byEntry[entryKey(e)], f.entriesIndexed)
 		}
 	}
-	least := f.entries[""]
-	for _, e := range part.Entries {
-		if at := f.entries[entryData(e)]; e.Value.Kind != yamltree.Map && len(at) < len(least) {
-			least = at
+	fewest := f.byEntry[""]
+	for _, e := range subset.Entries {
+		if at := f.byEntry[entryKey(e)]; e.Value.Kind != yamltree.Map && len(at) < len(fewest) {
+			fewest = at
 		}
 	}
-	return least
+	return fewest
 }
 
-func entryData(e yamltree.Entry) string { return e.Key.Name + "\x00" + data(e.Value) }
+// entryKey returns a map key that is the same for entries with the same name and equal values.
+func entryKey(e yamltree.Entry) string { return e.Key.Name + "\x00" + dataKey(e.Value) }
 
-// Respelled returns the first item that differs only in the case of letters and in `-`, `_` and `.`, or nil.
+// Respelled returns the first list item that item matches if letter case and the characters `-`, `_` and `.` are
+// ignored, or nil.
 func (f *Finder) Respelled(item *yamltree.Node) *yamltree.Node {
 	if f.folded == nil || len(f.folded.items) < len(f.items) {
 		items := make([]*yamltree.Node, len(f.items))
@@ -104,7 +108,7 @@ func (f *Finder) Respelled(item *yamltree.Node) *yamltree.Node {
 	return nil
 }
 
-// Meant returns the help for an item that is a misspelling of another one.
+// Meant returns the help text for an item that is probably a misspelling of the list item other.
 func Meant(other *yamltree.Node) string {
 	if other.Kind == yamltree.Scalar {
 		return "did you mean " + Shown(other) + "?"
@@ -112,7 +116,7 @@ func Meant(other *yamltree.Node) string {
 	return "spell it like the item of the list"
 }
 
-// fold returns a copy of a tree with folded texts, see [diag.Fold].
+// fold returns a copy of n with [diag.Fold] applied to each scalar value.
 func fold(n *yamltree.Node) *yamltree.Node {
 	switch n.Kind {
 	case yamltree.Map:
@@ -132,7 +136,7 @@ func fold(n *yamltree.Node) *yamltree.Node {
 	}
 }
 
-// Near returns the text of the scalar that is most like an item, or "".
+// Near returns the text of the scalar in the list that item is most likely a misspelling of, or "".
 func (f *Finder) Near(item *yamltree.Node) string {
 	var names []string
 	for _, n := range f.items {
@@ -145,31 +149,32 @@ func (f *Finder) Near(item *yamltree.Node) string {
 
 // finder returns the Finder for the current items.
 func (l *list) finder() *Finder {
-	added := l.items[len(l.found.items):]
-	nodes := slices.Grow(l.found.items, len(added))
+	added := l.items[len(l.cachedFinder.items):]
+	nodes := slices.Grow(l.cachedFinder.items, len(added))
 	for _, it := range added {
 		nodes = append(nodes, it.node)
 	}
-	l.found.items = nodes
-	return &l.found
+	l.cachedFinder.items = nodes
+	return &l.cachedFinder
 }
 
-// positions returns the sorted positions of the items that a `$remove` names.
-func (l *list) positions(items []*yamltree.Node) []int {
+// findAll returns the sorted, distinct positions of the list items that match any of items, the items of a `$remove`.
+func (l *list) findAll(items []*yamltree.Node) []int {
 	var out []int
-	found, asked := l.finder(), map[string]bool{}
+	finder, seen := l.finder(), map[string]bool{}
 	for _, n := range items {
-		if key := data(n); !asked[key] {
-			asked[key] = true
-			out = append(out, found.Find(l.final(n))...)
+		if key := dataKey(n); !seen[key] {
+			seen[key] = true
+			out = append(out, finder.Find(l.normalize(n))...)
 		}
 	}
 	slices.Sort(out)
 	return slices.Compact(out)
 }
 
-// final returns an item of a directive as it would be after it was added: policies may change the lists in it.
-func (l *list) final(n *yamltree.Node) *yamltree.Node {
+// normalize returns n, an anchor or an item of `$remove`, as it would be after being added to the list, so that it can
+// be compared with the items: policies may change the lists nested in it. A `$match` is returned unchanged.
+func (l *list) normalize(n *yamltree.Node) *yamltree.Node {
 	if isMatch(n) {
 		return n
 	}

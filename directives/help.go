@@ -10,21 +10,21 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// conflictHelp says how to choose one of the values.
-func conflictHelp(at *place, from []Contribution) string {
+// conflictHelp returns the help text that says how to resolve a conflict between the contributions in from.
+func conflictHelp(at *pathState, from []Contribution) string {
 	last := from[len(from)-1]
-	key := at.name
+	key := at.nearestKey
 	if key != "" {
 		key += ": "
 	}
 	isEmpty := func(c Contribution) bool { return c.Node.IsNull() && c.Node.Value == "" }
-	switch meant := meantDirective(last.Node); {
-	case last.highest(none) == Forced:
+	switch meant := guessDirective(last.Node); {
+	case last.highestPriority(none) == Forced:
 		return "remove all but one `$force`: `$set` cannot override a forced value"
 	case last.Node.IsNull():
 		return "remove this key to keep the inherited value, or write `" + key + "$unset` to drop it"
 	case slices.ContainsFunc(from, isEmpty):
-		return "remove the `" + at.name + ":` that has no value"
+		return "remove the `" + at.nearestKey + ":` that has no value"
 	case meant == KeyUnset:
 		return "did you mean `$unset`, without quotes?"
 	case meant != "":
@@ -34,27 +34,29 @@ func conflictHelp(at *place, from []Contribution) string {
 	case IsDirective(last.Node):
 		return "write `" + key + "{ $set: [...] }` to replace the whole value on purpose"
 	case last.Kind() == yamltree.Scalar && from[0].Kind() == yamltree.List:
-		return "write `" + key + inList(last.Node) + "` to add an item to the list"
+		return "write `" + key + flowListText(last.Node) + "` to add an item to the list"
 	}
-	return "write `" + key + "{ $set: " + inFlow(last.Node) + " }` to override it on purpose"
+	return "write `" + key + "{ $set: " + flowText(last.Node) + " }` to override it on purpose"
 }
 
-// meantDirective returns the directive that a plain value resembles, as `{ append: [x] }` and `$delete` do, or "".
-func meantDirective(n *yamltree.Node) string {
+// guessDirective returns the directive that the plain value n was probably meant to be, or "": `$append` for `{ append:
+// [x] }`, `$unset` for `$delete`.
+func guessDirective(n *yamltree.Node) string {
 	if len(n.Entries) > 0 {
-		return named(synonym("$" + n.Entries[0].Key.Name)).Name
+		return lookupDirective(resolveSynonym("$" + n.Entries[0].Key.Name)).Name
 	}
-	if n.Value == "(( prune ))" || n.Value == KeyRemove || n.Value == KeyUnset { // the last one is quoted
+	if n.Value == "(( prune ))" || n.Value == KeyRemove || n.Value == KeyUnset { // a `$unset` is quoted if it gets here
 		return KeyUnset
 	}
 	if n.Style == yamltree.Plain && strings.HasPrefix(n.Value, "$") {
-		return diag.Nearest(synonym(n.Value), []string{KeyUnset})
+		return diag.Nearest(resolveSynonym(n.Value), []string{KeyUnset})
 	}
 	return ""
 }
 
-// synonym returns the directive for a name that other tools use, and any other name as it is.
-func synonym(name string) string {
+// resolveSynonym translates a directive name from another tool, such as `$override`, to tailor's. It returns any other
+// name unchanged.
+func resolveSynonym(name string) string {
 	switch name {
 	case "$override", "$overwrite":
 		return KeySet
@@ -72,8 +74,8 @@ func synonym(name string) string {
 	return name
 }
 
-// unknownHelp says what to write instead of a key that starts with `$` and is none of the directives.
-func unknownHelp(e yamltree.Entry, directives []string) string {
+// unknownDirectiveHelp says what to write instead of a key that starts with `$` and is none of the directives.
+func unknownDirectiveHelp(e yamltree.Entry, directives []string) string {
 	switch name := e.Key.Name; {
 	case strings.HasPrefix(name, "${"):
 		return "only values get their names filled in: write the key out, in a fragment for each value"
@@ -82,28 +84,29 @@ func unknownHelp(e yamltree.Entry, directives []string) string {
 	case name == "$patch" && e.Value.Value == "replace":
 		return "write `{ $set: VALUE }` to replace a value, or `{ $replace: [...] }` to replace a list"
 	default:
-		return diag.Suggest(synonym(name), directives,
+		return diag.Suggest(resolveSynonym(name), directives,
 			cmp.Or(habit.KeyHelp(name), "the directives are "+diag.List(directives)))
 	}
 }
 
-// mixedHelp says what to write instead of a directive beside plain keys.
-func mixedHelp(directive string) string {
+// mixedKeysHelp says what to write instead of a directive beside plain keys.
+func mixedKeysHelp(directive string) string {
 	if directive == KeyInclude {
 		return "write `$use` instead: under `config` it merges a file into a map with other keys"
 	}
 	return "move `" + directive + "` to the value that it should change, or remove it"
 }
 
-// onlyTrueHelp says what to write instead of a wrong value of a directive that takes only `true`. Who names keys after
-// `$unset` means those, and `$unset: true` would remove the whole map around them.
+// onlyTrueHelp returns the help text for v, a wrong value of a directive that takes only `true`. A user who writes
+// `$unset: KEY` wants to remove that key, so the help does not suggest `$unset: true`, which would remove the whole
+// map.
 func onlyTrueHelp(directive string, v *yamltree.Node) string {
 	if len(v.Items) > 0 {
 		v = v.Items[0]
 	}
 	if directive == KeyUnset && v.Kind == yamltree.Scalar && v.Type == yamltree.String && v.Value != "true" &&
 		v.Value != "yes" {
-		return "write `" + inFlow(v) + ": $unset` to remove that key, or `$remove` for items of a list"
+		return "write `" + flowText(v) + ": $unset` to remove that key, or `$remove` for items of a list"
 	}
 	return "write `" + directive + ": true`, or remove the directive"
 }

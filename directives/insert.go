@@ -10,33 +10,35 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// insert puts items before or after others. All anchors are looked up before anything is inserted.
+// insert applies an `$insert`, which puts items before or after an anchor item. All anchors are looked up before
+// anything is inserted.
 func (l *list) insert(n *yamltree.Node) *diag.Diagnostic {
 	inserts := insertsOf(n)
-	gaps := map[int][]*yamltree.Node{} // numbered before and after each item, and the end
-	there := l.finder()
+	gaps := map[int][]*yamltree.Node{} // key 2*i is before item i, 2*i+1 after it, 2*len(l.items) the end
+	finder := l.finder()
 	for i, anchor := range Anchors(n) {
-		at, d := l.find(anchor, there)
+		at, d := l.findAnchor(anchor, finder)
 		gap := 2 * at
-		if at < 0 { // later edits may name the items
-			l.check(d)
+		if at < 0 { // append the items anyway, because later edits may refer to them
+			l.report(d)
 			gap = 2 * len(l.items)
 		} else if inserts[i].Get("before") == nil {
 			gap++
 		}
-		gaps[gap] = append(gaps[gap], l.body(inserts[i].Get("items"))...)
+		gaps[gap] = append(gaps[gap], l.operandItems(inserts[i].Get("items"))...)
 	}
 	out, next := make([]item, 0, len(l.items)+len(gaps)), 0
 	for _, gap := range slices.Sorted(maps.Keys(gaps)) {
 		before := (gap + 1) / 2
-		out, next = l.add(append(out, l.items[next:before]...), gaps[gap]), before
+		out, next = l.appendItems(append(out, l.items[next:before]...), gaps[gap]), before
 	}
 	out = append(out, l.items[next:]...)
 	l.items = out
-	l.changed()
+	l.invalidateCaches()
 	return nil
 }
 
+// insertsOf returns the items of n if it is a list, else n alone: the value of `$insert` is one map or a list of maps.
 func insertsOf(n *yamltree.Node) []*yamltree.Node {
 	if n.Kind == yamltree.List {
 		return n.Items
@@ -44,7 +46,8 @@ func insertsOf(n *yamltree.Node) []*yamltree.Node {
 	return []*yamltree.Node{n}
 }
 
-// Anchors returns the anchors of the value of an `$insert`, or of nil.
+// Anchors returns the `before` or `after` value of each insertion in n, the value of an `$insert`. It returns nil if n
+// is nil.
 func Anchors(n *yamltree.Node) []*yamltree.Node {
 	if n == nil {
 		return nil
@@ -56,9 +59,10 @@ func Anchors(n *yamltree.Node) []*yamltree.Node {
 	return out
 }
 
-// find returns the position of the one item that an anchor names, or -1.
-func (l *list) find(anchor *yamltree.Node, there *Finder) (int, *diag.Diagnostic) {
-	found := there.Find(l.final(anchor))
+// findAnchor returns the position of the only item that anchor matches. If none or several match, it returns -1 and an
+// error; the error is nil if none matches and the list is incomplete.
+func (l *list) findAnchor(anchor *yamltree.Node, finder *Finder) (int, *diag.Diagnostic) {
+	found := finder.Find(l.normalize(anchor))
 	if len(found) == 1 {
 		return found[0], nil
 	}
@@ -67,10 +71,10 @@ func (l *list) find(anchor *yamltree.Node, there *Finder) (int, *diag.Diagnostic
 	}
 	d := faultAt(CodeAnchor, anchor, "no item of the list matches this anchor",
 		"write the whole item, or `{ $match: { ... } }` with entries that only this item has")
-	if near := there.Respelled(anchor); near != nil && len(found) == 0 {
+	if near := finder.Respelled(anchor); near != nil && len(found) == 0 {
 		d.Help = Meant(near)
 		d.Labels = append(d.Labels, label(near, "written like this in the list"))
-	} else if near := there.Near(anchor); near != "" && len(found) == 0 {
+	} else if near := finder.Near(anchor); near != "" && len(found) == 0 {
 		d.Help = "did you mean `" + near + "`?"
 	}
 	if len(found) > 1 {

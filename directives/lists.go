@@ -9,151 +9,156 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// list is a list that contributions edit, one after the other.
+// list is the state of a list merge, to which the contributions are applied in order.
 type list struct {
-	m      *Merger
-	at     *place
-	layer  *Layer // of the current contribution
-	items  []item
-	gone   []*yamltree.Node // the items that edits removed
-	faults []Fault
-	// incomplete is true after an edit failed and left items out. That later edits miss an item is then no news.
+	m       *Merger
+	at      *pathState
+	layer   *Layer // of the current contribution
+	items   []item
+	removed []*yamltree.Node // the items that edits removed
+	faults  []Fault
+	// incomplete is true after a failed edit left items out. It suppresses the follow-up errors of later edits that
+	// cannot find an item.
 	incomplete bool
 
-	// These are about the first items. They grow with the list, and start again after any other change.
-	found Finder
-	keyed keyed
-	last  *yamltree.Node
+	// Caches that cover a prefix of items. They are extended lazily after an append, and reset after any other change.
+	cachedFinder Finder
+	cachedKeys   keyIndex
+	cachedNode   *yamltree.Node
 }
 
-// item is an item of a list.
+// item is an item of a list that is being merged.
 type item struct {
-	node  *yamltree.Node
-	layer *Layer
-	made  *made // nil if the item is as its author wrote it
+	node   *yamltree.Node
+	layer  *Layer     // the layer that added it
+	merged *itemMerge // nil if the item is as its author wrote it
 }
 
-// made has the contributions that were merged into an item.
-type made struct {
-	at   *place
+// itemMerge records how a list item was merged: at which path and from which contributions.
+type itemMerge struct {
+	at   *pathState
 	from []Contribution
-	// faults are the errors inside the item. They are reported when the item is complete.
+	// faults are the errors inside the item. They are reported once no later edit can change the item.
 	faults []Fault
 }
 
-// from returns the contributions that made the item.
-func (it item) from() []Contribution {
-	if it.made != nil {
-		return it.made.from
+// contributions returns the contributions that the item was merged from.
+func (it item) contributions() []Contribution {
+	if it.merged != nil {
+		return it.merged.from
 	}
 	return []Contribution{{Node: it.node, Layer: it.layer, Priority: Plain}}
 }
 
-// place returns where the item was merged. list is the place of its list.
-func (it item) place(list *place) *place {
-	if it.made != nil {
-		return it.made.at
+// state returns the state of the path at which the item was merged. parent is the state of its list.
+func (it item) state(parent *pathState) *pathState {
+	if it.merged != nil {
+		return it.merged.at
 	}
-	return list.item(anyPosition)
+	return parent.itemState(anyPosition)
 }
 
-// lists merges lists and edits of lists.
-func (m *Merger) lists(at *place, from []Contribution) result {
-	room := m.items
-	m.items = nil // lists in the items need their own
-	l := m.list(at, from, room[:0])
+// mergeLists merges lists and edits of lists.
+func (m *Merger) mergeLists(at *pathState, from []Contribution) result {
+	buf := m.itemBuf
+	m.itemBuf = nil // nested lists must not reuse this buffer
+	l := m.buildList(at, from, buf[:0])
 	for i, it := range l.items {
-		if it.made != nil {
-			l.keepFaults(it, i)
+		if it.merged != nil {
+			l.reportItemFaults(it, i)
 		}
 	}
-	m.items = l.items
+	m.itemBuf = l.items
 	return result{node: l.node(from[0].Node), faults: l.faults}
 }
 
-// node returns the list as a value, at the place of its first contribution.
+// node returns the current items as a list node, with the source location of first, the list's first contribution.
 func (l *list) node(first *yamltree.Node) *yamltree.Node {
-	if l.last == nil {
-		l.last = like(first, yamltree.NewList(l.nodes(), first.Span))
+	if l.cachedNode == nil {
+		l.cachedNode = inheritVia(first, yamltree.NewList(l.nodes(), first.Span))
 	} else {
-		l.last = yamltree.Longer(l.last, l.nodes())
+		l.cachedNode = yamltree.ExtendList(l.cachedNode, l.nodes())
 	}
-	return l.last
+	return l.cachedNode
 }
 
+// nodes returns the nodes of the current items.
 func (l *list) nodes() []*yamltree.Node { return slices.Clip(l.finder().items) }
 
-// changed must follow each change of the items other than an append.
-func (l *list) changed() { l.found, l.keyed, l.last = Finder{}, keyed{}, nil }
+// invalidateCaches must be called after every change to l.items other than an append.
+func (l *list) invalidateCaches() {
+	l.cachedFinder, l.cachedKeys, l.cachedNode = Finder{}, keyIndex{}, nil
+}
 
-// list applies contributions to an empty list, which may have room for items.
-func (m *Merger) list(at *place, from []Contribution, empty []item) *list {
-	l := &list{m: m, at: at, items: empty}
+// buildList applies the contributions in from to an empty list. buf is an empty slice whose capacity is reused for the
+// items; it may be nil.
+func (m *Merger) buildList(at *pathState, from []Contribution, buf []item) *list {
+	l := &list{m: m, at: at, items: buf}
 	for _, c := range from {
 		l.edit(c)
 	}
 	return l
 }
 
-// edit applies a contribution.
+// edit applies c, which is a plain list or a map of list directives. The directives run in the order of the [Table].
 func (l *list) edit(c Contribution) {
 	l.layer = c.Layer
 	if c.Node.Kind == yamltree.List {
-		l.check(l.plain(c.Node))
+		l.report(l.addPlain(c.Node))
 		return
 	}
 	for i := range l.m.table {
 		if d := &l.m.table[i]; d.edit != nil {
 			if value := c.Node.Get(d.Name); value != nil {
-				l.check(d.edit(l, value))
+				l.report(d.edit(l, value))
 			}
 		}
 	}
 }
 
-// check keeps the error of an edit, if there is one.
-func (l *list) check(d *diag.Diagnostic) {
+// report records d as a fault at the path of the list. It does nothing if d is nil.
+func (l *list) report(d *diag.Diagnostic) {
 	if d != nil {
 		d.Path = l.at.path
 		l.faults = append(l.faults, Fault{Diagnostic: *d})
 	}
 }
 
-// plain adds a plain list as the policy of the path says.
-func (l *list) plain(n *yamltree.Node) *diag.Diagnostic {
-	switch l.at.list.List {
+// addPlain merges the plain list n according to the list policy of the path. By default it appends the items.
+func (l *list) addPlain(n *yamltree.Node) *diag.Diagnostic {
+	switch l.at.listPolicy.List {
 	case ListSet:
 		return l.union(n)
 	case ListKey:
 		return l.mergeByPolicy(n)
 	case ListReplace:
-		l.gone, l.items = append(l.gone, l.nodes()...), nil
-		l.changed()
+		l.removed, l.items = append(l.removed, l.nodes()...), nil
+		l.invalidateCaches()
 	case ListIndex:
-		there := min(len(l.items), len(n.Items))
-		d := l.mergeFrom(n.Items[:there], 0)
-		l.items = l.add(l.items, n.Items[there:])
+		overlap := min(len(l.items), len(n.Items))
+		d := l.mergeByIndex(n.Items[:overlap], 0)
+		l.items = l.appendItems(l.items, n.Items[overlap:])
 		return d
 	}
 	return l.append(n)
 }
 
 func (l *list) append(n *yamltree.Node) *diag.Diagnostic {
-	l.items = l.add(l.items, l.body(n))
+	l.items = l.appendItems(l.items, l.operandItems(n))
 	return nil
 }
 
 func (l *list) prepend(n *yamltree.Node) *diag.Diagnostic {
-	l.items = slices.Insert(l.items, 0, l.add(nil, l.body(n))...)
-	l.changed()
+	l.items = slices.Insert(l.items, 0, l.appendItems(nil, l.operandItems(n))...)
+	l.invalidateCaches()
 	return nil
 }
 
 // union appends the items that the list does not have.
 func (l *list) union(n *yamltree.Node) *diag.Diagnostic {
-	for _, n := range l.body(n) {
+	for _, n := range l.operandItems(n) {
 		it := l.newItem(n, len(l.items))
-		if it.node != nil && len(l.finder().equal(it.node)) == 0 {
+		if it.node != nil && len(l.finder().findEqual(it.node)) == 0 {
 			l.items = append(l.items, it)
 		}
 	}
@@ -171,43 +176,46 @@ func (l *list) sort(n *yamltree.Node) *diag.Diagnostic {
 		}
 	}
 	slices.SortStableFunc(l.items, func(a, b item) int { return strings.Compare(a.node.Value, b.node.Value) })
-	l.changed()
+	l.invalidateCaches()
 	return nil
 }
 
 func (l *list) remove(n *yamltree.Node) *diag.Diagnostic {
-	gone := l.positions(l.body(n))
-	if len(gone) == 0 {
+	positions := l.findAll(l.operandItems(n))
+	if len(positions) == 0 {
 		return nil
 	}
 	kept, next := l.items[:0], 0
-	for _, i := range gone {
-		l.keepFaults(l.items[i], i)
-		l.gone = append(l.gone, l.items[i].node)
+	for _, i := range positions {
+		l.reportItemFaults(l.items[i], i)
+		l.removed = append(l.removed, l.items[i].node)
 		kept, next = append(kept, l.items[next:i]...), i+1
 	}
 	l.items = slices.Delete(l.items, len(kept), next)
-	l.changed()
+	l.invalidateCaches()
 	return nil
 }
 
-func (l *list) item(at *place, from []Contribution) item {
+// mergeItem merges the contributions in from into one item, which belongs to the layer of the first.
+func (l *list) mergeItem(at *pathState, from []Contribution) item {
 	r := l.m.merge(at, from)
-	return item{r.node, from[0].Layer, &made{at, from, r.faults}}
+	return item{r.node, from[0].Layer, &itemMerge{at, from, r.faults}}
 }
 
-// newItem makes an item of the current contribution for a position.
+// newItemState makes an item from n, a node of the current contribution, applying the directives in n and the policies
+// for position. The item's node is nil if nothing remains.
 func (l *list) newItem(n *yamltree.Node, position int) item {
-	// Most items are final. Without this shortcut long lists take twice the time.
-	at, c := l.at.item(position), l.contribution(n)
-	if c.isFinal() && len(at.policies) == 0 {
+	// Most items need no merge. Without this shortcut long lists take twice the time.
+	at, c := l.at.itemState(position), l.contribution(n)
+	if c.needsNoMerge() && len(at.policies) == 0 {
 		return item{node: n, layer: l.layer}
 	}
-	return l.item(at, []Contribution{c})
+	return l.mergeItem(at, []Contribution{c})
 }
 
-// add appends items of the current contribution to the first items of the list.
-func (l *list) add(items []item, nodes []*yamltree.Node) []item {
+// appendItems makes an item from each of nodes, which belong to the current contribution, and appends them to items.
+// len(items) is taken as the position of the first new item.
+func (l *list) appendItems(items []item, nodes []*yamltree.Node) []item {
 	items = slices.Grow(items, len(nodes))
 	for _, n := range nodes {
 		if it := l.newItem(n, len(items)); it.node != nil {
@@ -221,22 +229,24 @@ func (l *list) contribution(n *yamltree.Node) Contribution {
 	return Contribution{Node: n, Layer: l.layer, Priority: Plain}
 }
 
-// keepFaults reports the errors inside an item that no later edit can change. at is its position.
-func (l *list) keepFaults(it item, at int) {
-	if it.made == nil {
+// reportItemFaults reports the errors inside an item that no later edit can change. It replaces `[*]` in their paths
+// and messages with index, the item's position.
+func (l *list) reportItemFaults(it item, index int) {
+	if it.merged == nil {
 		return
 	}
-	general := it.made.at.path
-	for _, f := range it.made.faults {
-		exact := l.at.path + "[" + strconv.Itoa(at) + "]"
-		f.Path = strings.Replace(f.Path, general, exact, 1)
-		f.Message = strings.Replace(f.Message, "`"+general, "`"+exact, 1)
+	wildcardPath := it.merged.at.path
+	for _, f := range it.merged.faults {
+		exact := l.at.path + "[" + strconv.Itoa(index) + "]"
+		f.Path = strings.Replace(f.Path, wildcardPath, exact, 1)
+		f.Message = strings.Replace(f.Message, "`"+wildcardPath, "`"+exact, 1)
 		l.faults = append(l.faults, f)
 	}
 }
 
-// body returns the items in the value of a directive. Directives in that value have nothing to change.
-func (l *list) body(n *yamltree.Node) []*yamltree.Node {
+// operandItems returns the items of n, the value of a list directive. If n is itself a directive, it is evaluated on
+// its own, without an inherited value.
+func (l *list) operandItems(n *yamltree.Node) []*yamltree.Node {
 	if !IsDirective(n) {
 		return n.Items
 	}
@@ -248,21 +258,22 @@ func (l *list) body(n *yamltree.Node) []*yamltree.Node {
 	return r.node.Items
 }
 
-// data returns a text that is the same for equal nodes.
-func data(n *yamltree.Node) string {
-	var room [64]byte
-	return string(yamltree.AppendData(room[:0], n))
+// dataKey returns a map key that is the same for two nodes exactly if they are equal.
+func dataKey(n *yamltree.Node) string {
+	var buf [64]byte
+	return string(yamltree.AppendData(buf[:0], n))
 }
 
 func isMatch(n *yamltree.Node) bool { return IsDirective(n) && n.Entries[0].Key.Name == KeyMatch }
 
-// contains reports whether a map has all entries of another one: maps inside likewise, everything else equal.
-func contains(n, part *yamltree.Node) bool {
-	if n.Kind != yamltree.Map || part.Kind != yamltree.Map {
-		return yamltree.Equal(n, part)
+// containsEntries reports whether n has all entries of subset. Nested maps are compared in the same way; all other
+// values must be equal.
+func containsEntries(n, subset *yamltree.Node) bool {
+	if n.Kind != yamltree.Map || subset.Kind != yamltree.Map {
+		return yamltree.Equal(n, subset)
 	}
-	return !slices.ContainsFunc(part.Entries, func(e yamltree.Entry) bool {
+	return !slices.ContainsFunc(subset.Entries, func(e yamltree.Entry) bool {
 		v := n.Get(e.Key.Name)
-		return v == nil || !contains(v, e.Value)
+		return v == nil || !containsEntries(v, e.Value)
 	})
 }

@@ -13,7 +13,8 @@ type Layer struct {
 	Root *yamltree.Node
 	// Reason says when the layer applies, such as `edition=pro`.
 	Reason string
-	// Rank is equal for fragments whose order depends only on the order of values in `matrix:`.
+	// Rank is equal for fragments whose relative order depends only on the order of values in `matrix:`. Under `scalar:
+	// last`, layers of equal rank cannot override each other.
 	Rank int
 }
 
@@ -22,52 +23,55 @@ type Priority uint8
 
 // The priorities. A value without a marker around it is Plain.
 const (
-	none Priority = iota
+	none Priority = iota // below every priority; as a minimum, no restriction
 	Default
 	Plain
 	Forced
 )
 
-// Contribution is what a layer says about a path.
+// Contribution is the value or directive that one layer has at a path.
 type Contribution struct {
 	Node  *yamltree.Node
 	Layer *Layer
 	// Priority is that of the innermost `$default` or `$force` around the node.
 	Priority Priority
-	// least is set when a `$set`, `$replace` or `$unset` removed a part of the node. Only values of at least this
-	// priority are left: Forced for what was written before the directive, Plain for what follows.
-	least Priority
+	// minPriority is the lowest priority that a value inside Node needs to take part in the merge. It is none unless a
+	// `$set`, `$replace` or `$unset` displaced part of Node: then it is Forced if Node was written before that
+	// directive, and Plain if after it.
+	minPriority Priority
 }
 
 // Merger merges the layers of one cell after the other. It is not safe for concurrent use.
 type Merger struct {
-	// Observe, if set, is called for the paths that were merged, mostly once for the same contributions. It is not
-	// called for a single contribution without directives, nor for plain maps unless they are items or empty.
+	// Observe, if set, is called for the paths that merge without faults. Results are cached, so it is usually called
+	// only once for the same contributions. It is not called for a single contribution without directives (unless a
+	// policy may apply at or below the path), nor for plain maps unless they are list items or empty.
 	Observe func(Place)
 
-	root  *place
+	root  *pathState
 	table []Directive
 
-	// Memory that one merge after the other uses.
-	from  []Contribution
-	items []item
+	// Buffers that are reused from one merge to the next.
+	fromBuf []Contribution
+	itemBuf []item
 }
 
 // New makes a Merger. The policies say how plain values combine at some paths; later ones win.
 func New(policies []Policy) *Merger {
-	return &Merger{root: newRoot(policies), table: Table()}
+	return &Merger{root: newRootState(policies), table: Table()}
 }
 
 // Merge merges layers, each onto the ones before it. The result is nil when all are empty.
 func (m *Merger) Merge(layers []*Layer) (*yamltree.Node, []Fault) {
-	from := contributions(m.from[:0], layers)
-	m.from = nil
+	from := appendContributions(m.fromBuf[:0], layers)
+	m.fromBuf = nil
 	r := m.merge(m.root, from)
-	m.from = from
+	m.fromBuf = from
 	return r.node, r.faults
 }
 
-func contributions(out []Contribution, layers []*Layer) []Contribution {
+// appendContributions appends the root of each non-empty layer to out, as a plain contribution.
+func appendContributions(out []Contribution, layers []*Layer) []Contribution {
 	out = slices.Grow(out, len(layers))
 	for _, l := range layers {
 		if l.Root != nil {
@@ -79,48 +83,50 @@ func contributions(out []Contribution, layers []*Layer) []Contribution {
 
 // result is the merged value of a path.
 type result struct {
-	node *yamltree.Node // nil for nothing
-	// since is the index of the first contribution after the value was last removed. It decides where the key stands in
-	// its map.
-	since  int
-	faults []Fault // at the path and below
-	// observed is false if it was merged without Observe, as in a replay.
+	node *yamltree.Node // nil if the path has no value
+	// introducedAt is the index of the contribution that introduced the value: the first one after the value was last
+	// unset. It determines the position of the key in its map.
+	introducedAt int
+	faults       []Fault // at the path and below
+	// observed is false if the result was computed while Observe was nil, as it is during a replay.
 	observed bool
 }
 
-// merge returns the merged value of the contributions to a path. It remembers recent results.
-func (m *Merger) merge(at *place, from []Contribution) result {
-	if len(from) == 1 && from[0].isFinal() && len(at.policies) == 0 {
+// merge returns the merged value of the contributions in from, and calls Observe. It caches recent results in at.
+func (m *Merger) merge(at *pathState, from []Contribution) result {
+	if len(from) == 1 && from[0].needsNoMerge() && len(at.policies) == 0 {
 		return result{node: from[0].Node}
 	}
 	hash := hashOf(from)
-	if known, ok := at.recall(hash, from); ok && (known.observed || m.Observe == nil) {
-		return known
+	if cached, ok := at.cachedResult(hash, from); ok && (cached.observed || m.Observe == nil) {
+		return cached
 	}
 	r := m.resolve(at, from)
 	r.observed = m.Observe != nil
-	at.remember(hash, from, r)
-	if p := (Place{m, at, from, r.node}); m.Observe != nil && len(r.faults) == 0 && p.isNotable() {
+	at.storeResult(hash, from, r)
+	if p := (Place{m, at, from, r.node}); m.Observe != nil && len(r.faults) == 0 && p.shouldObserve() {
 		m.Observe(p)
 	}
 	return r
 }
 
-// isFinal reports whether the contribution needs no merge when it is the only one.
-func (c Contribution) isFinal() bool {
-	return !c.Node.Has(yamltree.HasDirective) && c.Priority >= c.least
+// needsNoMerge reports whether c.Node can be used unchanged when c is the only contribution: it contains no directives,
+// and none of it was displaced.
+func (c Contribution) needsNoMerge() bool {
+	return !c.Node.Has(yamltree.HasDirective) && c.Priority >= c.minPriority
 }
 
-// resolve merges contributions: `$set`, `$replace` and `$unset` remove those before them, and what is left is combined.
-func (m *Merger) resolve(at *place, from []Contribution) result {
-	if !slices.ContainsFunc(from, Contribution.isSpecial) {
+// resolve is the uncached part of merge. It applies `$set`, `$replace` and `$unset`, which remove the contributions
+// before them, and combines the survivors.
+func (m *Merger) resolve(at *pathState, from []Contribution) result {
+	if !slices.ContainsFunc(from, Contribution.needsResolving) {
 		return m.combine(at, from)
 	}
-	s := m.survivors(at, from, nil)
-	r := m.combine(at, s.left)
-	r.since = s.since
+	s := m.findSurvivors(at, from, nil)
+	r := m.combine(at, s.kept)
+	r.introducedAt = s.introducedAt
 	// A forced value outranks all others, so conflicts between them do not matter.
-	forced := slices.ContainsFunc(s.left,
+	forced := slices.ContainsFunc(s.kept,
 		func(c Contribution) bool { return c.Priority == Forced && c.Kind() != yamltree.Map })
 	if !forced {
 		r.faults = slices.Concat(s.faults, r.faults)
@@ -128,39 +134,40 @@ func (m *Merger) resolve(at *place, from []Contribution) result {
 	return r
 }
 
-// isSpecial reports whether a contribution is more than a plain value or an edit: it has a priority or parts, removes
-// others, or was removed in part.
-func (c Contribution) isSpecial() bool {
+// needsResolving reports whether c must pass through findSurvivors before it can be combined: it has a `$default`,
+// `$force` or `$use`, displaces earlier contributions, or was itself partly displaced.
+func (c Contribution) needsResolving() bool {
 	if !c.Node.Has(yamltree.HasDirective) {
-		return c.least != none
+		return c.minPriority != none
 	}
-	bare, displaces := c.bare()
-	return c.least != none || bare.Node != c.Node || displaces != "" || c.Node.Get(KeyUse) != nil
+	bare, displaces := c.unwrap()
+	return c.minPriority != none || bare.Node != c.Node || displaces != "" || c.Node.Get(KeyUse) != nil
 }
 
-// combine merges plain values and edits of lists.
-func (m *Merger) combine(at *place, all []Contribution) result {
+// combine merges contributions that are plain values or list edits. It drops the outranked ones, and reports a conflict
+// if the rest differ in kind.
+func (m *Merger) combine(at *pathState, all []Contribution) result {
 	if len(all) == 0 {
 		return result{}
 	}
-	from, alike := all, areAlike(all)
-	if !alike {
-		from = strongest(all)
+	from, uniform := all, areUniform(all)
+	if !uniform {
+		from = dropOutranked(all)
 	}
 	kind := from[0].Kind()
 	switch {
-	case !alike && slices.ContainsFunc(from, func(c Contribution) bool { return c.Kind() != kind }):
-		return result{node: from[0].Node, faults: []Fault{conflict(at, from)}}
+	case !uniform && slices.ContainsFunc(from, func(c Contribution) bool { return c.Kind() != kind }):
+		return result{node: from[0].Node, faults: []Fault{conflictFault(at, from)}}
 	case kind == yamltree.Map:
-		return m.maps(at, from)
+		return m.mergeMaps(at, from)
 	case kind == yamltree.List:
-		return m.lists(at, from)
+		return m.mergeLists(at, from)
 	}
-	return scalars(at, from)
+	return mergeScalars(at, from)
 }
 
-// areAlike reports whether contributions have one priority and one kind.
-func areAlike(all []Contribution) bool {
+// areUniform reports whether all contributions have the same priority and the same kind.
+func areUniform(all []Contribution) bool {
 	priority, kind := all[0].Priority, all[0].Kind()
 	for i := range all {
 		if all[i].Priority != priority || all[i].Kind() != kind {
@@ -170,34 +177,35 @@ func areAlike(all []Contribution) bool {
 	return true
 }
 
-// strongest returns the contributions of the highest priority. Maps also take part when only a value inside another map
-// has that priority: they may have other keys.
-func strongest(all []Contribution) []Contribution {
-	if areAlike(all) {
+// dropOutranked returns the contributions that have the highest priority. If the winner is a map, all other maps are
+// kept too, because they may have other keys. A default list and its edits are kept or dropped together.
+func dropOutranked(all []Contribution) []Contribution {
+	if areUniform(all) {
 		return all
 	}
-	switch start, end := defaultList(all); {
+	switch start, end := defaultListRange(all); {
 	case end == len(all):
 		return all
-	case all[end].highest(none) > Default:
+	case all[end].highestPriority(none) > Default:
 		all = slices.Concat(all[:start], all[end:])
 	}
 	top, kind := none, yamltree.Map
 	for _, c := range all {
-		if p := c.highest(none); p > top {
+		if p := c.highestPriority(none); p > top {
 			top, kind = p, c.Kind()
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(all), func(c Contribution) bool {
-		beside := kind == yamltree.Map && c.Kind() == kind
-		other := top == Plain && c.isEmptyMap() // it outranks nothing, but conflicts with another plain value
-		return c.highest(none) != top && !beside && !other
+		bothMaps := kind == yamltree.Map && c.Kind() == kind
+		plainEmptyMap := top == Plain && c.isEmptyMap() // it outranks nothing, but conflicts with another plain value
+		return c.highestPriority(none) != top && !bothMaps && !plainEmptyMap
 	})
 }
 
-// defaultList finds the default list in some contributions: all[start:end]. Edits that add no items, such as `$remove`,
-// are a part of it if they follow it. They are lost with it when a plain value comes. Without such a list, both are 0.
-func defaultList(all []Contribution) (start, end int) {
+// defaultListRange returns the range all[start:end] that makes up a `$default` list, or 0, 0 if no such list precedes
+// the other values. The range includes the following edits for which addsItems is false, such as `$remove`: they are
+// discarded with the default when a plain value overrides it.
+func defaultListRange(all []Contribution) (start, end int) {
 	start = -1
 	for ; end < len(all); end++ {
 		c := all[end]
@@ -215,9 +223,9 @@ func defaultList(all []Contribution) (start, end int) {
 	return start, end
 }
 
-// scalars merges scalars. They must be equal, unless a policy lets the last one win. Even then, a different one of the
-// same rank is an error.
-func scalars(at *place, from []Contribution) result {
+// mergeScalars merges scalars, which must be equal unless the policy `scalar: last` lets the last one win. Even then, a
+// different value in another layer of the same rank is an error.
+func mergeScalars(at *pathState, from []Contribution) result {
 	last := from[len(from)-1]
 	differs := func(c Contribution) bool { return !yamltree.SameScalar(c.Node, last.Node) }
 	first := len(from) - 1 // where the last value was first written
@@ -225,32 +233,33 @@ func scalars(at *place, from []Contribution) result {
 		first--
 	}
 	if first > 0 && !at.lastWins {
-		return result{node: from[0].Node, faults: []Fault{conflict(at, from)}}
+		return result{node: from[0].Node, faults: []Fault{conflictFault(at, from)}}
 	}
 	r := result{node: from[first].Node}
 	tied := func(c Contribution) bool {
 		return differs(c) && c.Layer != last.Layer && c.Layer.Rank == last.Layer.Rank
 	}
 	if i := slices.IndexFunc(from, tied); i >= 0 {
-		r.faults = []Fault{unordered(at, []Contribution{from[i], last})}
+		r.faults = []Fault{unorderedFault(at, []Contribution{from[i], last})}
 	}
 	return r
 }
 
-// maps merges maps key by key. The first contribution since a key was last removed decides where the key stands.
-func (m *Merger) maps(at *place, from []Contribution) result {
+// mergeMaps merges maps key by key. Keys are ordered by their first occurrence; a key that was unset and added again is
+// ordered by where it was added again.
+func (m *Merger) mergeMaps(at *pathState, from []Contribution) result {
 	keys, seq := at.keys[:0], 0
 	for _, c := range from {
 		for _, e := range c.Node.Entries {
 			if e.Key.Name == KeyUse {
 				continue // its parts are contributions of their own
 			}
-			k := at.key(e.Key.Name)
+			k := at.keyState(e.Key.Name)
 			if len(k.from) == 0 {
 				keys = append(keys, k)
 			}
-			k.from = append(k.from, Contribution{e.Value, c.Layer, c.Priority, c.least})
-			k.written = append(k.written, written{e.Key, seq})
+			k.from = append(k.from, Contribution{e.Value, c.Layer, c.Priority, c.minPriority})
+			k.occurrences = append(k.occurrences, keyOccurrence{e.Key, seq})
 			seq++
 		}
 	}
@@ -261,20 +270,21 @@ func (m *Merger) maps(at *place, from []Contribution) result {
 		r := m.merge(k, k.from)
 		faults = append(faults, r.faults...)
 		if r.node != nil {
-			first := k.written[r.since]
+			first := k.occurrences[r.introducedAt]
 			order, entries = append(order, first.seq), append(entries, yamltree.Entry{Key: first.key, Value: r.node})
-			for i := len(order) - 1; i > 0 && order[i-1] > order[i]; i-- { // a key was removed and came back
+			// restore the order if a key was unset and added again
+			for i := len(order) - 1; i > 0 && order[i-1] > order[i]; i-- {
 				order[i-1], order[i], entries[i-1], entries[i] = order[i], order[i-1], entries[i], entries[i-1]
 			}
 		}
-		k.from, k.written = k.from[:0], k.written[:0]
+		k.from, k.occurrences = k.from[:0], k.occurrences[:0]
 	}
 	at.order = order
-	return result{node: like(from[0].Node, yamltree.NewMap(entries, from[0].Node.Span)), faults: faults}
+	return result{node: inheritVia(from[0].Node, yamltree.NewMap(entries, from[0].Node.Span)), faults: faults}
 }
 
-// like gives a merged node the includes of the first node that it was made from.
-func like(first, n *yamltree.Node) *yamltree.Node {
+// inheritVia copies the include chain (Via) of first to n, a new node derived from it, and returns n.
+func inheritVia(first, n *yamltree.Node) *yamltree.Node {
 	n.Via = first.Via
 	return n
 }
@@ -287,12 +297,14 @@ func (c Contribution) Kind() yamltree.Kind {
 	return c.Node.Kind
 }
 
+// isEmptyMap reports whether c is `{}` with plain priority.
 func (c Contribution) isEmptyMap() bool {
 	return c.Node.Kind == yamltree.Map && len(c.Node.Entries) == 0 && c.Priority == Plain
 }
 
-// addsItems reports whether a contribution to a list has items of its own, other than edits such as `$remove`.
+// addsItems reports whether c, a contribution to a list, is a plain list or has `$prepend`, `$append` or `$union`.
+// Other edits, such as `$remove`, only modify an inherited list.
 func (c Contribution) addsItems() bool {
 	return !IsDirective(c.Node) ||
-		slices.ContainsFunc(c.Node.Entries, func(e yamltree.Entry) bool { return named(e.Key.Name).adds })
+		slices.ContainsFunc(c.Node.Entries, func(e yamltree.Entry) bool { return lookupDirective(e.Key.Name).addsItems })
 }

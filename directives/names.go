@@ -12,35 +12,35 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// MaxInterpolated is the most bytes that names may add to one tree.
+// MaxInterpolated limits the total size, in bytes, of the strings that filling in names produces for one tree.
 const MaxInterpolated = 4 << 20
 
-// Names has the values of `${name}` in a cell. Axes come before params, and params before built-ins. It is not safe for
-// concurrent use.
+// Names holds the values of `${name}` in a cell. Axes take precedence over params, and params over built-ins. It is not
+// safe for concurrent use.
 type Names struct {
 	Axes, Builtins []Name
 	// Params is the merged `params` map, or nil.
 	Params *yamltree.Node
-	// Banned says what to write instead of built-ins that have no value yet.
+	// Banned maps the built-ins that have no value yet to a help text that says what to write instead.
 	Banned map[string]string
 
-	partial bool                      // only params are filled in, and the result is a template
-	params  map[string]filledParam    // zero after a fault
-	filled  map[*yamltree.Node]filled // see Follow; may be nil
+	paramsOnly bool                           // fill in only a part's params; the result is still a template
+	paramCache map[string]filledParam         // an entry is zero if the param has a fault
+	valueCache map[*yamltree.Node]filledValue // by template node; nil unless Follow was called
 }
 
 // filledParam is a param with its names filled in.
 type filledParam struct {
-	text   string
-	origin *yamltree.Node // see [Names.origin]
+	text       string
+	typeSource *yamltree.Node // see [Names.typeSource]
 }
 
 // Name is a name and its text.
 type Name struct{ Name, Text string }
 
-// textOf returns the text of a name in a list.
-func textOf(name string, of []Name) (string, bool) {
-	for _, n := range of {
+// lookupName returns the text of name in names, and whether it was found.
+func lookupName(name string, names []Name) (string, bool) {
+	for _, n := range names {
 		if n.Name == name {
 			return n.Text, true
 		}
@@ -54,8 +54,8 @@ func (n *Names) Fill(tree *yamltree.Node, root string) (*yamltree.Node, []diag.D
 	if !tree.Has(yamltree.HasTemplate) {
 		return tree, nil
 	}
-	f := n.filling(root)
-	return f.value(tree), f.faults
+	f := n.newFiller(root)
+	return f.fillValue(tree), f.faults
 }
 
 // CheckParams returns the faults that [Names.Fill] finds in the params, also in those that nothing uses.
@@ -63,51 +63,53 @@ func (n *Names) CheckParams() []diag.Diagnostic {
 	if !n.Params.Has(yamltree.HasTemplate) {
 		return nil
 	}
-	f := n.filling("params")
+	f := n.newFiller("params")
 	for _, e := range n.Params.Entries {
 		f.path = append(f.path[:1], yamltree.Step{Key: e.Key.Name, Index: -1})
 		if e.Value.Kind != yamltree.Scalar {
-			f.value(e.Value)
+			f.fillValue(e.Value)
 		} else if e.Value.Has(yamltree.HasTemplate) {
-			f.text(e.Value)
+			f.fillText(e.Value)
 		}
 	}
 	return f.faults
 }
 
-func (n *Names) filling(root string) *filling {
+// newFiller returns a filler with a full budget. root is the first key of the paths in its messages.
+func (n *Names) newFiller(root string) *filler {
 	path := append(make(yamltree.Path, 0, 4), yamltree.Step{Key: root, Index: -1})
-	return &filling{Names: n, path: path, budget: MaxInterpolated}
+	return &filler{Names: n, path: path, budget: MaxInterpolated}
 }
 
-// filling is the state of [Names.Fill].
-type filling struct {
+// filler is the state of [Names.Fill].
+type filler struct {
 	*Names
 
-	path   yamltree.Path
-	open   []string // the params that are being filled in, outermost first
-	budget int
-	faults []diag.Diagnostic
+	path       yamltree.Path // of the current value
+	paramStack []string      // the params that are being filled in, outermost first
+	budget     int           // bytes that remain of MaxInterpolated
+	faults     []diag.Diagnostic
 }
 
-// text fills in the names of one string. It returns false if one of them has no value.
-func (f *filling) text(n *yamltree.Node) (string, bool) {
-	var room [5]template.Part
-	parts, bad := template.Parse(room[:0], n.Value)
+// fillText returns the string n with its names filled in. It returns false if the template is malformed, a name has no
+// value, or the budget is exceeded.
+func (f *filler) fillText(n *yamltree.Node) (string, bool) {
+	var buf [5]template.Part
+	parts, bad := template.Parse(buf[:0], n.Value)
 	if bad != nil {
-		f.fail(malformed(n, *bad))
+		f.fail(templateFault(n, *bad))
 		return "", false
 	}
-	out, all := make([]byte, 0, 128), true // on the stack
+	out, allOK := make([]byte, 0, 128), true // on the stack
 	for _, p := range parts {
 		text, ok := p.Text, true
 		switch {
-		case p.IsName && f.partial && !f.isParam(p.Text):
-			text = unfilled + p.Text + "}"
+		case p.IsName && f.paramsOnly && !f.isParam(p.Text):
+			text = unfilledMark + p.Text + "}"
 		case p.IsName:
-			text, ok = f.lookup(n, p)
+			text, ok = f.resolveName(n, p)
 		}
-		all = all && ok
+		allOK = allOK && ok
 		if f.budget < 0 {
 			return "", false // reported already
 		}
@@ -119,98 +121,104 @@ func (f *filling) text(n *yamltree.Node) (string, bool) {
 		}
 		out = append(out, text...)
 	}
-	if f.partial {
-		return f.pattern(n, string(out)), all
+	if f.paramsOnly {
+		return f.toTemplate(n, string(out)), allOK
 	}
-	return string(out), all
+	return string(out), allOK
 }
 
-// unfilled stands for the `${` of a name that is not filled in yet. No text has this byte, because it is not UTF-8.
-const unfilled = "\xff"
+// unfilledMark is a placeholder for the `${` of a name that is not filled in yet. It is invalid UTF-8, so it cannot
+// occur in any text.
+const unfilledMark = "\xff"
 
-// pattern turns a text back into a template that has the names which are not filled in.
-func (f *filling) pattern(n *yamltree.Node, text string) string {
-	if strings.Contains(text, "$"+unfilled) {
+// toTemplate turns text, the partly filled string n, back into a template: it escapes each literal `${`, and restores
+// the `${` of the names that were not filled in.
+func (f *filler) toTemplate(n *yamltree.Node, text string) string {
+	if strings.Contains(text, "$"+unfilledMark) {
 		f.fail(faultAt(CodeParamShape, n, "a param that ends with `$` cannot be right before another name",
 			"write a character between the two"))
 	}
-	return strings.ReplaceAll(strings.ReplaceAll(text, "${", "$${"), unfilled, "${")
+	return strings.ReplaceAll(strings.ReplaceAll(text, "${", "$${"), unfilledMark, "${")
 }
 
 func (n *Names) isParam(name string) bool { return n.Params.Get(name) != nil }
 
-// fail adds an error at the current path.
-func (f *filling) fail(d diag.Diagnostic) {
-	if len(f.open) > 0 {
-		d.Path = cmp.Or(d.Path, yamltree.Path{}.Key("params").Key(f.open[len(f.open)-1]).String())
+// fail records d. If d has no path, it gets that of the param being filled in, or else the current path.
+func (f *filler) fail(d diag.Diagnostic) {
+	if len(f.paramStack) > 0 {
+		d.Path = cmp.Or(d.Path, yamltree.Path{}.Key("params").Key(f.paramStack[len(f.paramStack)-1]).String())
 	}
 	d.Path = cmp.Or(d.Path, f.path.String())
 	f.faults = append(f.faults, d)
 }
 
-// lookup returns the text of a name, or adds an error.
-func (f *filling) lookup(n *yamltree.Node, p template.Part) (string, bool) {
+// resolveName returns the text of the name p in the template n, trying axes, params and built-ins in that order. If the
+// name has no value, it records an error and returns false.
+func (f *filler) resolveName(n *yamltree.Node, p template.Part) (string, bool) {
 	name := p.Text
-	if text, ok := textOf(name, f.Axes); ok {
+	if text, ok := lookupName(name, f.Axes); ok {
 		return text, true
 	}
 	if v := f.Params.Get(name); v != nil {
-		return f.param(n, p, v)
+		return f.resolveParam(n, p, v)
 	}
 	if help, no := f.Banned[name]; no {
-		f.fail(faultIn(CodeUnavailableName, n, p, "`${"+name+"}` cannot be used in `"+f.path.String()+"`", help))
+		f.fail(faultAtName(CodeUnavailableName, n, p, "`${"+name+"}` cannot be used in `"+f.path.String()+"`", help))
 		return "", false
 	}
-	if text, ok := textOf(name, f.Builtins); ok {
+	if text, ok := lookupName(name, f.Builtins); ok {
 		return text, true
 	}
-	f.fail(f.undefined(n, p))
+	f.fail(f.undefinedFault(n, p))
 	return "", false
 }
 
-// param returns the text of a param. It is made once for each cell.
-func (f *filling) param(n *yamltree.Node, p template.Part, v *yamltree.Node) (string, bool) {
+// resolveParam returns the text of the param that p names in the template n: its value v, with the names in v filled
+// in. The result is cached for the cell.
+func (f *filler) resolveParam(n *yamltree.Node, p template.Part, v *yamltree.Node) (string, bool) {
 	name := p.Text
-	if known, done := f.params[name]; done {
-		return known.text, known.origin != nil
+	if known, done := f.paramCache[name]; done {
+		return known.text, known.typeSource != nil
 	}
-	if at := slices.Index(f.open, name); at >= 0 {
-		f.fail(f.cycle(f.open[at:]))
+	if at := slices.Index(f.paramStack, name); at >= 0 {
+		f.fail(f.cycleFault(f.paramStack[at:]))
 		return "", false
 	}
-	if f.params == nil {
-		f.params = map[string]filledParam{}
+	if f.paramCache == nil {
+		f.paramCache = map[string]filledParam{}
 	}
 	if v.Kind != yamltree.Scalar || v.Type == yamltree.Null {
-		f.params[name] = filledParam{} // one error is enough
+		f.paramCache[name] = filledParam{} // one error is enough
 		what := "a " + v.Kind.String()
 		if v.Kind == yamltree.Scalar {
 			what = "null"
 		}
-		d := faultIn(CodeParamShape, n, p, "the param `"+name+"` is "+what+" and cannot be part of a string",
+		d := faultAtName(CodeParamShape, n, p, "the param `"+name+"` is "+what+" and cannot be part of a string",
 			"give the param a string, a number or a boolean")
 		d.Labels = append(d.Labels, label(v, "set here"))
 		f.fail(d)
 		return "", false
 	}
-	text, origin, ok := v.Value, v, true
-	if v.Has(yamltree.HasTemplate) && !f.partial { // params of a part are filled in already
-		f.open = append(f.open, name)
-		text, ok = f.text(v)
-		f.open, origin = f.open[:len(f.open)-1], f.origin(v)
+	text, typeSource, ok := v.Value, v, true
+	if v.Has(yamltree.HasTemplate) && !f.paramsOnly { // params of a part are filled in already
+		f.paramStack = append(f.paramStack, name)
+		text, ok = f.fillText(v)
+		f.paramStack, typeSource = f.paramStack[:len(f.paramStack)-1], f.typeSource(v)
 	}
 	if !ok {
-		text, origin = "", nil
+		text, typeSource = "", nil
 	}
-	f.params[name] = filledParam{text, origin}
+	f.paramCache[name] = filledParam{text, typeSource}
 	return text, ok
 }
 
-func (f *filling) undefined(n *yamltree.Node, p template.Part) diag.Diagnostic {
+// undefinedFault returns the error for the undefined name p in the template n. Its help suggests a similar name, or
+// what to write for the syntax of other tools, such as `${a:-b}` and `${env.A}`.
+func (f *filler) undefinedFault(n *yamltree.Node, p template.Part) diag.Diagnostic {
 	trimmed := strings.TrimSpace(p.Text)
-	d := faultIn(CodeUndefinedName, n, p, "undefined name `"+p.Text+"`",
+	d := faultAtName(CodeUndefinedName, n, p, "undefined name `"+p.Text+"`",
 		"define `"+trimmed+"` under `params:`, or write `$${"+p.Text+"}` for the text `${"+p.Text+"}`")
-	const mostSuggestions = 100 // as many as are printed; each looks at all names
+	const mostSuggestions = 100 // no more errors are printed, and each suggestion scans all names
 	if len(f.faults) >= mostSuggestions {
 		return d
 	}
@@ -223,17 +231,17 @@ func (f *filling) undefined(n *yamltree.Node, p template.Part) diag.Diagnostic {
 		return d
 	case scope == "env" && inner != "":
 		d.Help = "tailor reads no environment: define `" + inner + "` under `params:`, and write `${" + inner + "}`"
-	case slices.Contains(f.known(), inner): // as in `matrix.edition`
+	case slices.Contains(f.available(), inner): // as in `matrix.edition`
 		trimmed = inner
 	}
-	if near := diag.Nearest(trimmed, f.known()); near != "" {
+	if near := diag.Nearest(trimmed, f.available()); near != "" {
 		d.Help = "did you mean `${" + near + "}`? Write `$${` for a literal `${`"
 	}
 	return d
 }
 
-// known lists all names that can be used.
-func (n *Names) known() []string {
+// available lists all names that can be used.
+func (n *Names) available() []string {
 	var out []string
 	for _, name := range slices.Concat(n.Axes, n.Builtins) {
 		if n.Banned[name.Name] == "" {
@@ -249,13 +257,14 @@ func (n *Names) known() []string {
 	return out
 }
 
-// cycle makes the error about params that need each other. Its place is the param that is defined first.
-func (f *filling) cycle(names []string) diag.Diagnostic {
+// cycleFault returns the error for a cycle of params, each of which uses the next. It points at the param that is
+// defined first.
+func (f *filler) cycleFault(names []string) diag.Diagnostic {
 	first := slices.IndexFunc(names, func(name string) bool {
 		return !slices.ContainsFunc(names, func(other string) bool { return f.Params.Index(other) < f.Params.Index(name) })
 	})
 	names = slices.Concat(names[first:], names[:first])
-	use := func(param, name string) source.Span { return placeOf(name, f.Params.Get(param)) }
+	use := func(param, name string) source.Span { return nameSpan(name, f.Params.Get(param)) }
 	d := diag.New(CodeParamCycle, use(names[0], names[1%len(names)]), "the param `"+names[0]+"` needs itself",
 		"write it without `${"+names[0]+"}`")
 	d.Path = yamltree.Path{}.Key("params").Key(names[0]).String()
@@ -270,29 +279,30 @@ func (f *filling) cycle(names []string) diag.Diagnostic {
 	return d
 }
 
-// placeOf returns the first place where a template uses a name, or the whole template.
-func placeOf(name string, n *yamltree.Node) source.Span {
+// nameSpan returns the span of the first `${name}` in the template n, or the span of n if there is none.
+func nameSpan(name string, n *yamltree.Node) source.Span {
 	parts, _ := template.Parse(nil, n.Value)
 	i := slices.IndexFunc(parts, func(p template.Part) bool { return p.IsName && p.Text == name })
 	if i < 0 {
 		return n.Span
 	}
-	return namePlace(n, parts[i].Nth)
+	return nthNameSpan(n, parts[i].Nth)
 }
 
-// origin returns the value that gives a template its type: the param, if the template is a plain `${PARAM}` and nothing
-// else. The template must have been filled in.
-func (n *Names) origin(pattern *yamltree.Node) *yamltree.Node {
-	name, starts := strings.CutPrefix(pattern.Value, "${")
-	if name, ends := strings.CutSuffix(name, "}"); starts && ends && pattern.Style == yamltree.Plain {
-		return cmp.Or(n.params[name].origin, pattern)
+// typeSource returns the node that determines the type of a template's result. If tmpl is exactly an unquoted
+// `${PARAM}`, that is the param's value, so that a number remains a number; otherwise it is tmpl. tmpl must have been
+// filled in already.
+func (n *Names) typeSource(tmpl *yamltree.Node) *yamltree.Node {
+	name, starts := strings.CutPrefix(tmpl.Value, "${")
+	if name, ends := strings.CutSuffix(name, "}"); starts && ends && tmpl.Style == yamltree.Plain {
+		return cmp.Or(n.paramCache[name].typeSource, tmpl)
 	}
-	return pattern
+	return tmpl
 }
 
-// asWritten returns the text of a value as the file has it. Other than the merged value, it still has the names that a
-// part filled in.
-func asWritten(n *yamltree.Node) *yamltree.Node {
+// sourceScalar returns a scalar with the source text of n. Unlike n.Value, that text still has the `${name}` of each
+// param that a part filled in.
+func sourceScalar(n *yamltree.Node) *yamltree.Node {
 	at := n.Span
 	if n.Style == yamltree.Literal || n.Style == yamltree.Folded {
 		at.Start += strings.IndexByte(at.Text(), '\n') + 1 // the header may hold a comment

@@ -7,19 +7,21 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// Place is a path with the contributions that were merged there. It is valid until Observe returns.
+// Place is a path and the contributions that were merged at it, as passed to [Merger.Observe]. It is valid only until
+// Observe returns.
 type Place struct {
 	m     *Merger
-	at    *place
+	at    *pathState
 	from  []Contribution
 	value *yamltree.Node
 }
 
-// isNotable reports whether Observe is called for the place.
-func (p Place) isNotable() bool {
+// shouldObserve reports whether Observe is called for p. Paths that only merge plain, non-empty maps are skipped,
+// unless the result is empty or is a list item with several contributions.
+func (p Place) shouldObserve() bool {
 	return p.value.Size() == 1 || len(p.from) > 1 && strings.HasSuffix(p.at.path, "[*]") ||
 		slices.ContainsFunc(p.from, func(c Contribution) bool {
-			return c.Kind() != yamltree.Map || c.least != none || len(c.Node.Entries) == 0 ||
+			return c.Kind() != yamltree.Map || c.minPriority != none || len(c.Node.Entries) == 0 ||
 				c.Node.Has(yamltree.HasDirective) && c.Node.Get(KeyUse) != nil
 		})
 }
@@ -28,7 +30,7 @@ func (p Place) isNotable() bool {
 func (p Place) Value() *yamltree.Node { return p.value }
 
 // ListPolicy returns the policy for lists at the path, or the zero Policy.
-func (p Place) ListPolicy() Policy { return p.at.list }
+func (p Place) ListPolicy() Policy { return p.at.listPolicy }
 
 // Path returns the path, with `[*]` for the position of an item.
 func (p Place) Path() string { return p.at.path }
@@ -39,7 +41,7 @@ func (p Place) Path() string { return p.at.path }
 func (p Place) PlainLists() []*yamltree.Node {
 	out := make([]*yamltree.Node, len(p.from))
 	for i, c := range p.from {
-		if c.Node.Kind != yamltree.List || c.Priority != Plain || c.least != none || !p.Appends() {
+		if c.Node.Kind != yamltree.List || c.Priority != Plain || c.minPriority != none || !p.Appends() {
 			return nil
 		}
 		out[i] = c.Node
@@ -47,8 +49,10 @@ func (p Place) PlainLists() []*yamltree.Node {
 	return out
 }
 
-// Appends reports whether plain lists are appended at the path.
-func (p Place) Appends() bool { return p.at.list.List == "" || p.at.list.List == ListAppend }
+// Appends reports whether plain lists are concatenated at the path, which is so unless a policy says otherwise.
+func (p Place) Appends() bool {
+	return p.at.listPolicy.List == "" || p.at.listPolicy.List == ListAppend
+}
 
 // Contributions returns what the layers say about the path, in order. Do not change or keep the slice.
 func (p Place) Contributions() []Contribution { return p.from }
@@ -56,8 +60,8 @@ func (p Place) Contributions() []Contribution { return p.from }
 // Events returns what each contribution did.
 func (p Place) Events() []Event { return p.Replay(everyEvent) }
 
-// Replay is [Place.Events] with Before, After and Gone only in the last event and in the wanted ones. The others cost
-// about as much as their merge.
+// Replay is like [Place.Events], but sets Before, After and Gone only in the last event and in those whose contribution
+// satisfies wanted. The other events cost about as much as merging their contributions.
 func (p Place) Replay(wanted func(Contribution) bool) []Event {
 	observe := p.m.Observe
 	p.m.Observe = nil // the replay merges again

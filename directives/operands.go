@@ -17,17 +17,17 @@ const (
 	NewItems
 	// MergedItems is a list of items that are merged onto inherited ones.
 	MergedItems
-	// NamedItems is a list of items that only name inherited ones.
+	// NamedItems is a list of items that only identify inherited ones, as in `$remove`.
 	NamedItems
-	// FilePath names a file whose content stands for the directive.
+	// FilePath is the path of a file whose content replaces the directive.
 	FilePath
 )
 
-// Operand is what a directive works with.
+// Operand is an argument of a directive, such as the list of an `$append` or the `items` of a `$merge`.
 type Operand struct {
 	Directive string
 	Role      Role
-	// At leads from the map with the directive to Node.
+	// At is the path of Node, relative to the map that contains the directive.
 	At   yamltree.Path
 	Node *yamltree.Node
 }
@@ -37,36 +37,38 @@ type Operand struct {
 func Operands(n *yamltree.Node) (out []Operand) {
 	for _, e := range n.Entries {
 		if strings.HasPrefix(e.Key.Name, "$") {
-			out = append(out, Operand{Directive: e.Key.Name, At: yamltree.Path{}.Key(e.Key.Name), Node: e.Value}.parts()...)
+			out = append(out, Operand{Directive: e.Key.Name, At: yamltree.Path{}.Key(e.Key.Name), Node: e.Value}.split()...)
 		}
 	}
 	return out
 }
 
-// parts takes the value of a directive apart, by the kind that its row names.
-func (o Operand) parts() []Operand {
-	switch named(o.Directive).Value {
+// split returns the operands in o.Node, the whole value of a directive, with the roles that its [Directive.Value]
+// implies.
+func (o Operand) split() []Operand {
+	switch lookupDirective(o.Directive).Value {
 	case "body", "markerBody":
 	case "listBody":
 		o.Role = NewItems
 	case "removeBody":
 		o.Role = NamedItems
 	case "mergeBody":
-		return o.fields(MergedItems, "items")
+		return o.operandsAtKey(MergedItems, "items")
 	case "insertBody":
-		return o.fields(NewItems, "items")
+		return o.operandsAtKey(NewItems, "items")
 	case "path", "paths":
-		return o.fields(FilePath, "path")
+		return o.operandsAtKey(FilePath, "path")
 	default:
 		return nil
 	}
 	return []Operand{o}
 }
 
-// fields returns the value of a key in a map, or in each map of a list. A scalar stands for that value.
-func (o Operand) fields(role Role, key string) (out []Operand) {
+// operandsAtKey returns the value of key in o.Node, or in each of its items, as operands with the given role. A scalar
+// is shorthand for that value, as `$use: PATH` is for `$use: { path: PATH }`.
+func (o Operand) operandsAtKey(role Role, key string) (out []Operand) {
 	for i, item := range o.Node.Items {
-		out = append(out, Operand{o.Directive, role, o.At.Item(i), item}.fields(role, key)...)
+		out = append(out, Operand{o.Directive, role, o.At.Item(i), item}.operandsAtKey(role, key)...)
 	}
 	if value := o.Node.Get(key); value != nil {
 		out = append(out, Operand{o.Directive, role, o.At.Key(key), value})
@@ -76,7 +78,7 @@ func (o Operand) fields(role Role, key string) (out []Operand) {
 	return out
 }
 
-// Displaces reports whether a value takes the place of the contributions before it: a `$set`, `$replace` or `$unset`.
+// Displaces reports whether n is a `$set`, `$replace` or `$unset`, which override the contributions before them.
 func Displaces(n *yamltree.Node) bool {
 	return IsUnset(n) || n.Get(KeySet) != nil || n.Get(KeyReplace) != nil
 }

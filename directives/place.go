@@ -10,55 +10,58 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// place is a path of the merged tree, with its policies and its recent results.
-type place struct {
-	path     string
-	name     string // the nearest key at or above it
-	below    map[string]*place
-	items    *place         // the place that the items of a list share
-	numbered map[int]*place // the places of items whose position a policy names
-	known    []remembered   // recent results
-	latest   int            // the index of the newest in known
+// pathState is the Merger's state for one path of the merged tree: its policies, its cache of recent results, and
+// scratch buffers. The states form a tree that grows as paths are visited, and is reused for all cells.
+type pathState struct {
+	path         string
+	nearestKey   string                // the last key of path
+	children     map[string]*pathState // by map key
+	anyItem      *pathState            // shared by all list items that are not in itemsByIndex
+	itemsByIndex map[int]*pathState    // for the list indexes that a policy names
+	cache        []cacheEntry          // ring buffer of recent results
+	newest       int                   // index of the newest entry of cache
 
-	policies []policyAt // for this path and those below
-	list     Policy     // the policy for lists
-	lastWins bool       // a later scalar overrides an earlier one
+	policies   []policyCursor // those that may match this path or one below it
+	listPolicy Policy         // zero if no list policy matches
+	lastWins   bool           // a later scalar overrides an earlier one
 
-	// While the map around the place is merged: the contributions, and how each writes the key.
-	from    []Contribution
-	written []written
-	// While the map at the place is merged: its keys, and where they were written.
-	keys  []*place
+	// Scratch buffers for merging the parent map: the contributions to this key, and the key's occurrence in each.
+	from        []Contribution
+	occurrences []keyOccurrence
+	// Scratch buffers for merging the map at this path: the states of its keys, and the seq of each merged entry.
+	keys  []*pathState
 	order []int
 }
 
-// written is a key as a contribution writes it, and its position among the entries of all contributions.
-type written struct {
+// keyOccurrence is a map key as written in one contribution.
+type keyOccurrence struct {
 	key *yamltree.Key
-	seq int
+	seq int // position among the entries of all contributions to the map
 }
 
-// policyAt is a policy and how much of its pattern matches so far.
-type policyAt struct {
+// policyCursor is a policy and the progress of matching its pattern against a path.
+type policyCursor struct {
 	policy *Policy
 	cursor yamltree.Cursor
 }
 
-func newRoot(policies []Policy) *place {
-	root := &place{}
+// newRootState returns the state of the document root, with policies attached to its key `config`.
+func newRootState(policies []Policy) *pathState {
+	root := &pathState{}
 	if len(policies) == 0 {
 		return root
 	}
-	config := root.key("config") // the patterns of policies start below it
+	config := root.keyState("config") // the patterns of policies start below it
 	for i := range policies {
-		config.add(policyAt{&policies[i], policies[i].At.Start()})
+		config.addPolicy(policyCursor{&policies[i], policies[i].At.Start()})
 	}
-	root.policies = config.policies // merge takes a short cut only where there are no policies below
+	root.policies = config.policies // disables the fast path of merge, which would skip the policies
 	return root
 }
 
-// add adds a policy. Later ones win.
-func (p *place) add(a policyAt) {
+// addPolicy records a policy that may match p or a path below it, and applies its settings if it matches p itself.
+// Later policies override earlier ones.
+func (p *pathState) addPolicy(a policyCursor) {
 	if a.cursor.Lost() {
 		return
 	}
@@ -67,80 +70,83 @@ func (p *place) add(a policyAt) {
 		return
 	}
 	if a.policy.List != "" {
-		p.list = *a.policy
+		p.listPolicy = *a.policy
 	}
 	if a.policy.HasScalar {
 		p.lastWins = a.policy.Last
 	}
 }
 
-func (p *place) key(name string) *place {
-	if known := p.below[name]; known != nil {
+// keyState returns the state of the map key name below p, creating it on first use.
+func (p *pathState) keyState(name string) *pathState {
+	if known := p.children[name]; known != nil {
 		return known
 	}
-	if p.below == nil {
-		p.below = map[string]*place{}
+	if p.children == nil {
+		p.children = map[string]*pathState{}
 	}
 	step := yamltree.Step{Key: name, Index: -1}
-	p.below[name] = p.next(step, name, step.Below(p.path))
-	return p.below[name]
+	p.children[name] = p.newChild(step, name, step.Below(p.path))
+	return p.children[name]
 }
 
-// anyPosition is the position of an item that no policy names.
+// anyPosition is the placeholder index for list items whose index no policy names.
 const anyPosition = math.MaxInt
 
-// item returns the place of the item at a position of the list.
-func (p *place) item(position int) *place {
-	if p.items == nil {
-		p.items, p.numbered = p.newItem(anyPosition), map[int]*place{}
+// itemState returns the state of the list item at position. All items share one state, except those whose index a
+// policy names.
+func (p *pathState) itemState(position int) *pathState {
+	if p.anyItem == nil {
+		p.anyItem, p.itemsByIndex = p.newItemState(anyPosition), map[int]*pathState{}
 		for _, a := range p.policies {
 			for _, s := range a.policy.At {
-				if s.Wild == yamltree.One && s.Index >= 0 && p.numbered[s.Index] == nil {
-					p.numbered[s.Index] = p.newItem(s.Index)
+				if s.Wild == yamltree.One && s.Index >= 0 && p.itemsByIndex[s.Index] == nil {
+					p.itemsByIndex[s.Index] = p.newItemState(s.Index)
 				}
 			}
 		}
 	}
-	if len(p.numbered) == 0 {
-		return p.items
+	if len(p.itemsByIndex) == 0 {
+		return p.anyItem
 	}
-	return cmp.Or(p.numbered[position], p.items)
+	return cmp.Or(p.itemsByIndex[position], p.anyItem)
 }
 
-func (p *place) newItem(position int) *place {
-	return p.next(yamltree.Step{Index: position}, p.name, p.path+"[*]")
+func (p *pathState) newItemState(position int) *pathState {
+	return p.newChild(yamltree.Step{Index: position}, p.nearestKey, p.path+"[*]")
 }
 
-func (p *place) next(s yamltree.Step, name, path string) *place {
-	next := &place{path: path, name: name}
+// newChild creates the state one step s below p, with those policies of p that can still match.
+func (p *pathState) newChild(s yamltree.Step, name, path string) *pathState {
+	child := &pathState{path: path, nearestKey: name}
 	for _, a := range p.policies {
-		next.add(policyAt{a.policy, a.cursor.Down(s)})
+		child.addPolicy(policyCursor{a.policy, a.cursor.Down(s)})
 	}
-	return next
+	return child
 }
 
-// remembered is a result and the contributions that it was made from.
-type remembered struct {
+// cacheEntry is a cached result and the contributions that it was merged from.
+type cacheEntry struct {
 	hash   uint64 // of from
 	from   []Contribution
 	result result
 }
 
-// maxRemembered is how many results a place remembers. Cells share most with their neighbors, so few are enough. It
-// must be a power of two.
-const maxRemembered = 32
+// cacheSize is the number of results cached for each path. Cells share most with their neighbors, so a small cache is
+// enough. It must be a power of two.
+const cacheSize = 32
 
-// recall returns the remembered result for some contributions.
-func (p *place) recall(hash uint64, from []Contribution) (result, bool) {
-	for i := range p.known { // the latest first
-		if known := &p.known[(p.latest-i)&(maxRemembered-1)]; known.hash == hash && slices.Equal(known.from, from) {
-			return known.result, true
+// cachedResult returns the cached result for the contributions in from, if there is one. hash must be hashOf(from).
+func (p *pathState) cachedResult(hash uint64, from []Contribution) (result, bool) {
+	for i := range p.cache { // the latest first
+		if entry := &p.cache[(p.newest-i)&(cacheSize-1)]; entry.hash == hash && slices.Equal(entry.from, from) {
+			return entry.result, true
 		}
 	}
 	return result{}, false
 }
 
-// hashOf tells most lists of contributions apart, by the addresses of their nodes.
+// hashOf returns a cheap hash of contributions, computed from the addresses of their nodes.
 func hashOf(from []Contribution) (hash uint64) {
 	for _, c := range from {
 		hash = 31*hash + uint64(reflect.ValueOf(c.Node).Pointer())
@@ -148,25 +154,26 @@ func hashOf(from []Contribution) (hash uint64) {
 	return hash
 }
 
-// remember keeps a result, and forgets the oldest when there are too many.
-func (p *place) remember(hash uint64, from []Contribution, r result) {
-	p.latest = (p.latest + 1) % maxRemembered
-	if p.latest >= len(p.known) {
-		p.known, p.latest = append(p.known, remembered{}), len(p.known)
+// storeResult caches r as the result for from, evicting the oldest entry if the cache is full.
+func (p *pathState) storeResult(hash uint64, from []Contribution, r result) {
+	p.newest = (p.newest + 1) % cacheSize
+	if p.newest >= len(p.cache) {
+		p.cache, p.newest = append(p.cache, cacheEntry{}), len(p.cache)
 	}
-	to := &p.known[p.latest]
+	to := &p.cache[p.newest]
 	to.hash, to.from, to.result = hash, append(to.from[:0], from...), r
 }
 
 // Policy is an entry of `merge:`. It says how plain contributions combine at some paths. docs/reference/merge.md
 // describes it.
 type Policy struct {
-	At yamltree.Path
-	// List is one of the values below, or "" when the policy says nothing about lists.
+	At yamltree.Path // the pattern of the paths, relative to `config`
+	// List is one of the List constants, such as [ListAppend], or "" if the policy does not apply to lists.
 	List string
-	// Keys are the names of a `key:` policy.
+	// Keys are the map keys that identify an item under [ListKey].
 	Keys []string
-	// Last lets a later scalar override an earlier one. It counts only with HasScalar.
+	// Last lets a later scalar override an earlier one. It is ignored unless HasScalar reports that the policy has a
+	// `scalar:` setting.
 	Last, HasScalar bool
 	Span            source.Span
 }

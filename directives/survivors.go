@@ -7,122 +7,128 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// survivors has the contributions to a path that no `$set`, `$replace` or `$unset` removed. They are plain values and
-// edits of lists: `$default` and `$force` became priorities, and the parts of a map stand before it.
+// survivors collects the contributions to a path that no `$set`, `$replace` or `$unset` removed. They are all plain
+// values or list edits: `$default` and `$force` are converted to priorities, and each part of a `$use` becomes a
+// contribution before the map that uses it.
 type survivors struct {
 	*Merger
 
-	at    *place
-	left  []Contribution
-	since int // see result
+	at           *pathState
+	kept         []Contribution
+	introducedAt int // see result.introducedAt
 	// displaced is true after a `$set`, `$replace` or `$unset`, which also outranks defaults that come later.
 	displaced bool
-	used      map[part]bool
+	usedParts map[partKey]bool
 	faults    []Fault
-	tell      func(Event) // called for each contribution; may be nil
+	onEvent   func(Event) // called for each contribution; may be nil
 }
 
-// part is a file that a map uses. It is merged once, and once more if only its forced values were left.
-type part struct {
-	id     string
-	forced bool
+// partKey identifies a part that was merged into a map with `$use`. A part is merged once, and once more if all but its
+// forced values were displaced.
+type partKey struct {
+	id     string // identifies the file and its params
+	forced bool   // only its forced values were merged
 }
 
-func (m *Merger) survivors(at *place, from []Contribution, tell func(Event)) *survivors {
-	s := &survivors{Merger: m, at: at, left: make([]Contribution, 0, len(from)), tell: tell}
+// findSurvivors processes the contributions in from in order, and returns those that are not displaced. If onEvent is
+// not nil, it is called for each contribution and each part.
+func (m *Merger) findSurvivors(at *pathState, from []Contribution, onEvent func(Event)) *survivors {
+	s := &survivors{Merger: m, at: at, kept: make([]Contribution, 0, len(from)), onEvent: onEvent}
 	for i, c := range from {
-		nothing := len(s.left) == 0
+		wasEmpty := len(s.kept) == 0
 		s.add(c)
-		if nothing && len(s.left) > 0 {
-			s.since = i
+		if wasEmpty && len(s.kept) > 0 {
+			s.introducedAt = i
 		}
 	}
 	return s
 }
 
-// add takes the next contribution to the path.
+// add processes the next contribution to the path. After a `$set`, `$replace` or `$unset`, the defaults in c are
+// ignored.
 func (s *survivors) add(c Contribution) {
 	if s.displaced {
-		c.least = max(c.least, Plain)
+		c.minPriority = max(c.minPriority, Plain)
 	}
-	s.take(c)
+	s.apply(c)
 }
 
-// take adds a contribution, or removes earlier ones if it is a directive that does so.
-func (s *survivors) take(c Contribution) {
-	c, name := c.bare()
+// apply displaces the earlier contributions if c is a `$set`, `$replace` or `$unset`. Otherwise it keeps c, after the
+// parts that c uses.
+func (s *survivors) apply(c Contribution) {
+	c, name := c.unwrap()
 	if name != "" {
-		s.say(Event{Contribution: c, Directive: name})
+		s.emit(Event{Contribution: c, Directive: name})
 		s.displace(c, name)
 		return
 	}
 	if use := c.Node.Get(KeyUse); use != nil {
 		for _, e := range use.Entries {
-			p := part{e.Key.Name, c.least == Forced}
+			p := partKey{e.Key.Name, c.minPriority == Forced}
 			if len(e.Value.Entries) == 0 {
 				continue
 			}
-			if s.used[p] {
-				s.say(Event{Contribution: Contribution{pathOf(e), c.Layer, Plain, none}, Repeated: true})
+			if s.usedParts[p] {
+				s.emit(Event{Contribution: Contribution{partPathNode(e), c.Layer, Plain, none}, Repeated: true})
 				continue
 			}
-			if s.used == nil {
-				s.used = map[part]bool{}
+			if s.usedParts == nil {
+				s.usedParts = map[partKey]bool{}
 			}
-			s.used[p] = true
-			s.take(Contribution{e.Value, c.Layer, c.Priority, c.least})
+			s.usedParts[p] = true
+			s.apply(Contribution{e.Value, c.Layer, c.Priority, c.minPriority})
 		}
-		c.Node = like(c.Node, yamltree.NewMap(c.Node.Entries[1:], c.Node.Span)) // without its parts
-		if len(c.Node.Entries) == 0 && len(s.left) > 0 {
+		c.Node = inheritVia(c.Node, yamltree.NewMap(c.Node.Entries[1:], c.Node.Span)) // without its parts
+		if len(c.Node.Entries) == 0 && len(s.kept) > 0 {
 			return
 		}
 	}
-	s.say(Event{Contribution: c})
+	s.emit(Event{Contribution: c})
 	s.keep(c)
 }
 
-func (s *survivors) say(e Event) {
-	if s.tell != nil {
-		s.tell(e)
+func (s *survivors) emit(e Event) {
+	if s.onEvent != nil {
+		s.onEvent(e)
 	}
 }
 
-// pathOf returns the path of a part as it is written in a `$use`.
-func pathOf(part yamltree.Entry) *yamltree.Node {
+// partPathNode returns a scalar with the path of part as it is written in the `$use`, without quotes.
+func partPathNode(part yamltree.Entry) *yamltree.Node {
 	return yamltree.NewScalar(strings.Trim(part.Key.Span.Text(), `"'`), yamltree.String, yamltree.Plain, part.Key.Span)
 }
 
-// keep adds a contribution, unless nothing of it is left.
+// keep appends c to s.kept, unless all values in c are below c.minPriority.
 func (s *survivors) keep(c Contribution) {
-	if c.least != none && c.highest(Plain) < c.least {
+	if c.minPriority != none && c.highestPriority(Plain) < c.minPriority {
 		return
 	}
 	if !c.Node.Has(yamltree.HasDirective) {
-		c.least = none // all of it has one priority
+		c.minPriority = none // all of it has one priority
 	}
-	s.left = append(s.left, c)
+	s.kept = append(s.kept, c)
 }
 
-// displace applies a `$set`, `$replace` or `$unset`. Forced values stay. Values that were in conflict still are,
-// because nobody chose one of them.
+// displace applies c, which is the directive name: `$set`, `$replace` or `$unset`. Of the earlier contributions, only
+// forced values are kept. Conflicts between the removed values are still reported, because nobody chose between them.
 func (s *survivors) displace(c Contribution, name string) {
-	if c.least == Forced { // it was removed itself, except for forced values
+	if c.minPriority == Forced { // c was itself displaced, so only its forced values apply
 		if name != KeyUnset {
-			s.take(Contribution{Node: c.Node.Entries[0].Value, Layer: c.Layer, Priority: Plain, least: Forced})
+			s.apply(Contribution{Node: c.Node.Entries[0].Value, Layer: c.Layer, Priority: Plain, minPriority: Forced})
 		}
 		return
 	}
-	gone := s.left
+	previous := s.kept
 	s.checkDisplaced(c, name)
-	s.left, s.used, s.displaced = nil, nil, true
+	s.kept, s.usedParts, s.displaced = nil, nil, true
 	if name != KeyUnset {
-		tell := s.tell
-		s.tell = nil // the value belongs to the directive
-		s.take(Contribution{Node: c.Node.Entries[0].Value, Layer: c.Layer, Priority: Plain})
-		s.tell = tell
+		onEvent := s.onEvent
+		s.onEvent = nil // the event of the directive already covers its value
+		s.apply(Contribution{Node: c.Node.Entries[0].Value, Layer: c.Layer, Priority: Plain})
+		s.onEvent = onEvent
 	}
-	for _, old := range gone {
-		old.least = Forced
+	for _, old := range previous {
+		old.minPriority = Forced
 		s.keep(old)
 	}
 }
@@ -130,28 +136,28 @@ func (s *survivors) displace(c Contribution, name string) {
 // checkDisplaced adds the conflicts between the plain values that a directive removes, and the conflict of a `$replace`
 // with a value that is not a list.
 func (s *survivors) checkDisplaced(by Contribution, name string) {
-	start, end := defaultList(s.left)
-	left := slices.Concat(s.left[:start], s.left[end:])
+	start, end := defaultListRange(s.kept)
+	left := slices.Concat(s.kept[:start], s.kept[end:])
 	plain := make([]Contribution, 0, len(left))
 	for _, c := range left {
-		if c.least = max(c.least, Plain); c.highest(Plain) >= Plain {
+		if c.minPriority = max(c.minPriority, Plain); c.highestPriority(Plain) >= Plain {
 			plain = append(plain, c)
 		}
 	}
-	was := s.combine(s.at, plain)
-	for _, f := range was.faults {
+	merged := s.combine(s.at, plain)
+	for _, f := range merged.faults {
 		if !f.Unordered {
 			s.faults = append(s.faults, f)
 		}
 	}
-	if name == KeyReplace && was.node != nil && was.node.Kind != yamltree.List && len(was.faults) == 0 {
-		s.faults = append(s.faults, conflict(s.at, append(plain, by)))
+	if name == KeyReplace && merged.node != nil && merged.node.Kind != yamltree.List && len(merged.faults) == 0 {
+		s.faults = append(s.faults, conflictFault(s.at, append(plain, by)))
 	}
 }
 
-// bare returns the contribution without `$default` and `$force` around it, and its name if it is a `$set`, `$replace`
-// or `$unset`.
-func (c Contribution) bare() (_ Contribution, displaces string) {
+// unwrap strips `$default` and `$force` from c, and sets its Priority from the innermost one. If the remaining node is
+// a `$set`, `$replace` or `$unset`, displaces is the name of that directive, else "".
+func (c Contribution) unwrap() (_ Contribution, displaces string) {
 	for isMarker(c.Node) {
 		c.Priority = Default
 		if c.Node.Entries[0].Key.Name == KeyForce {
@@ -171,13 +177,13 @@ func (c Contribution) bare() (_ Contribution, displaces string) {
 	return c, ""
 }
 
-// highest returns the highest priority in a contribution. empty is the priority of a plain `{}`: none where it must not
-// outrank a default, and Plain where it counts as a value.
-func (c Contribution) highest(empty Priority) Priority {
-	c, name := c.bare()
+// highestPriority returns the highest priority of any value in c, including nested maps and parts. empty is the
+// priority to assume for a plain `{}`: none if it must not outrank a default, Plain if it is treated as a value.
+func (c Contribution) highestPriority(empty Priority) Priority {
+	c, name := c.unwrap()
 	switch {
 	case name == KeySet:
-		return max(Plain, Contribution{Node: c.Node.Entries[0].Value, Priority: Plain}.highest(empty))
+		return max(Plain, Contribution{Node: c.Node.Entries[0].Value, Priority: Plain}.highestPriority(empty))
 	case name != "":
 		return Plain
 	case c.isEmptyMap():
@@ -188,22 +194,24 @@ func (c Contribution) highest(empty Priority) Priority {
 	top := none
 	for _, e := range c.Node.Entries {
 		if e.Key.Name != KeyUse {
-			top = max(top, Contribution{Node: e.Value, Priority: c.Priority}.highest(empty))
+			top = max(top, Contribution{Node: e.Value, Priority: c.Priority}.highestPriority(empty))
 			continue
 		}
 		for _, part := range e.Value.Entries {
-			top = max(top, Contribution{Node: part.Value, Priority: c.Priority}.highest(empty))
+			top = max(top, Contribution{Node: part.Value, Priority: c.Priority}.highestPriority(empty))
 		}
 	}
 	return top
 }
 
-// IsDirective reports whether n is a map of directives. `$use` stands among plain keys.
+// IsDirective reports whether n is a map of directives, that is, whether its first key starts with `$`. `$use` is
+// excluded, because it appears among plain keys.
 func IsDirective(n *yamltree.Node) bool {
 	return n.Kind == yamltree.Map && len(n.Entries) > 0 && strings.HasPrefix(n.Entries[0].Key.Name, "$") &&
 		n.Entries[0].Key.Name != KeyUse
 }
 
+// isMarker reports whether n is a priority marker: a `$default` or `$force`.
 func isMarker(n *yamltree.Node) bool {
 	return IsDirective(n) && (n.Entries[0].Key.Name == KeyDefault || n.Entries[0].Key.Name == KeyForce)
 }

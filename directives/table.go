@@ -30,29 +30,30 @@ const (
 // read it.
 type Directive struct {
 	Name string
-	// Doc is what editors show.
+	// Doc is the description that editors show.
 	Doc string
-	// Value names the definition of its value in docs/schema/schemas.yaml. It also decides the [Operands].
+	// Value names the schema definition of the directive's value in docs/schema/schemas.yaml, such as "listBody". It
+	// also determines the [Operands].
 	Value string
 	// Did is the verb of `tailor explain` for its effect on a list, such as "appends".
 	Did string
 
-	edit func(l *list, value *yamltree.Node) *diag.Diagnostic // nil if it does not edit lists
-	adds bool                                                 // it has items of its own, which outrank a default list
+	edit      func(l *list, value *yamltree.Node) *diag.Diagnostic // nil if it does not edit lists
+	addsItems bool                                                 // its items outrank a `$default` list
 }
 
 // EditsList reports whether the directive edits lists. Such directives may share a map, and act in the order of the
 // table.
 func (d *Directive) EditsList() bool { return d.edit != nil }
 
-// onlyTrue is the definition of the value `true`.
+// onlyTrue is the [Directive.Value] of directives whose value must be `true`.
 const onlyTrue = "onlyTrue"
 
 // TakesList reports whether the value is a list of items.
 func (d *Directive) TakesList() bool { return d.Value == "listBody" || d.Value == "removeBody" }
 
-// named returns the row of a directive, or an empty one.
-func named(name string) Directive {
+// lookupDirective returns the row of the [Table] with the given name, or the zero Directive.
+func lookupDirective(name string) Directive {
 	for _, d := range Table() {
 		if d.Name == name {
 			return d
@@ -78,11 +79,11 @@ func Table() []Directive {
 			Name: KeyInsert, Value: "insertBody", Did: "inserts", edit: (*list).insert,
 			Doc: "Puts items before or after another one: `{ before: ITEM, items: [...] }`, or a list of such.",
 		},
-		{Name: KeyPrepend, Value: "listBody", Did: "prepends", edit: (*list).prepend, adds: true,
+		{Name: KeyPrepend, Value: "listBody", Did: "prepends", edit: (*list).prepend, addsItems: true,
 			Doc: "Puts items before the inherited ones."},
-		{Name: KeyAppend, Value: "listBody", Did: "appends", edit: (*list).append, adds: true,
+		{Name: KeyAppend, Value: "listBody", Did: "appends", edit: (*list).append, addsItems: true,
 			Doc: "Puts items after the inherited ones, as a plain list does."},
-		{Name: KeyUnion, Value: "listBody", Did: "adds", edit: (*list).union, adds: true,
+		{Name: KeyUnion, Value: "listBody", Did: "adds", edit: (*list).union, addsItems: true,
 			Doc: "Appends the items that are not there yet."},
 		{Name: KeySort, Value: onlyTrue, Did: "sorts", edit: (*list).sort,
 			Doc: "Sorts the items, which must be scalars, by their text."},

@@ -9,9 +9,10 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// namePlace returns the place of the nth `${name}` of a template, or of its `${` when the `}` is missing. It returns
-// the whole string if that has escapes in the source.
-func namePlace(n *yamltree.Node, nth int) source.Span {
+// nthNameSpan returns the span of the nth `${name}` in the template n, counting from 0, or of its `${` if the `}` is
+// missing. It returns the span of n if the source text has a different number of `${` than the value, as it may with
+// YAML escapes.
+func nthNameSpan(n *yamltree.Node, nth int) source.Span {
 	text := n.Span.Text()
 	start := 0
 	if n.Style == yamltree.Literal || n.Style == yamltree.Folded {
@@ -31,22 +32,23 @@ func namePlace(n *yamltree.Node, nth int) source.Span {
 	return n.Span.File.Span(n.Span.Start+start, n.Span.Start+end)
 }
 
-// faultIn makes an error at a name in a template.
-func faultIn(code diag.Code, n *yamltree.Node, p template.Part, message, help string) diag.Diagnostic {
+// faultAtName returns an error that points at the name p in the template n.
+func faultAtName(code diag.Code, n *yamltree.Node, p template.Part, message, help string) diag.Diagnostic {
 	d := faultAt(code, n, message, help)
-	if d.Labels[0].Span = namePlace(n, p.Nth); d.Labels[0].Span == n.Span { // a part filled in other names
-		d.Labels[0].Span = placeOf(p.Text, asWritten(n))
+	if d.Labels[0].Span = nthNameSpan(n, p.Nth); d.Labels[0].Span == n.Span { // a part filled in other names
+		d.Labels[0].Span = nameSpan(p.Text, sourceScalar(n))
 	}
 	return d
 }
 
-func malformed(n *yamltree.Node, bad template.Malformed) diag.Diagnostic {
+// templateFault returns the error for a syntax error in the template n: an empty `${}` or an unclosed `${`.
+func templateFault(n *yamltree.Node, bad template.Malformed) diag.Diagnostic {
 	p := template.Part{Nth: bad.Nth}
 	if bad.Empty {
-		return faultIn(CodeEmptyName, n, p, "`${}` is empty",
+		return faultAtName(CodeEmptyName, n, p, "`${}` is empty",
 			"write a name between the braces, or `$${` for a literal `${`")
 	}
-	d := faultIn(CodeUnterminated, n, p, "`${` is not closed", "write `${name}`, or `$${` for a literal `${`")
+	d := faultAtName(CodeUnterminated, n, p, "`${` is not closed", "write `${name}`, or `$${` for a literal `${`")
 	if at := &d.Labels[0].Span; *at != n.Span {
 		at.End = at.Start + len("${")
 	}

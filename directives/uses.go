@@ -6,13 +6,13 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// PartParam is the kind of a param that was given to a part.
+// PartParam is the [Use.Kind] of a param that was passed to a part.
 const PartParam = "part param"
 
-// Use is a name in a template.
+// Use is a use of `${name}` in a template, with the value that the name resolves to.
 type Use struct {
 	Name string
-	// At is the first place of the name in the template.
+	// At is the first occurrence of the name in the template.
 	At source.Span
 	// Kind is "axis", "param", "built-in" or [PartParam].
 	Kind string
@@ -27,12 +27,13 @@ type Use struct {
 // Uses lists the names that a value was made from, each once. The value must have no fault.
 func (n *Names) Uses(value *yamltree.Node) []Use { return n.uses(value, map[*yamltree.Node]int{}) }
 
-// maxListed is how often [Names.Uses] lists the names in one param. Params that share others would multiply them.
-const maxListed = 4
+// maxParamExpansions limits how often [Names.Uses] lists the names inside the same param. Without it, params that refer
+// to shared params would multiply the output.
+const maxParamExpansions = 4
 
 // uses is Uses. listed counts how often the names of each value were listed.
 func (n *Names) uses(value *yamltree.Node, listed map[*yamltree.Node]int) []Use {
-	if value == nil || value.Kind != yamltree.Scalar || listed[value] == maxListed {
+	if value == nil || value.Kind != yamltree.Scalar || listed[value] == maxParamExpansions {
 		return nil
 	}
 	if value.Span.IsCommandLine() { // it is literal text
@@ -43,16 +44,16 @@ func (n *Names) uses(value *yamltree.Node, listed map[*yamltree.Node]int) []Use 
 	if value.Via != nil {
 		given = value.Via.Params
 	}
-	f := &filling{Names: n, budget: MaxInterpolated}
-	written := asWritten(value)
+	f := &filler{Names: n, budget: MaxInterpolated}
+	written := sourceScalar(value)
 	var out []Use
 	for _, name := range UsedNames(written) {
-		u := Use{Name: name, At: placeOf(name, written), Kind: "built-in"}
+		u := Use{Name: name, At: nameSpan(name, written), Kind: "built-in"}
 		if v := given.Get(name); v != nil {
 			u.Kind, u.Text, u.Param = PartParam, v.Value, v
-		} else if u.Text, _ = f.lookup(value, template.Part{Text: name, IsName: true}); n.isParam(name) {
+		} else if u.Text, _ = f.resolveName(value, template.Part{Text: name, IsName: true}); n.isParam(name) {
 			u.Kind, u.Param = "param", n.Params.Get(name)
-		} else if _, ok := textOf(name, n.Axes); ok {
+		} else if _, ok := lookupName(name, n.Axes); ok {
 			u.Kind = "axis"
 		}
 		u.Uses = n.uses(u.Param, listed)

@@ -10,11 +10,11 @@ import (
 
 // The types of YAML trees, for other modules.
 type (
-	// Node is a scalar, a map or a list, with its place. It never changes.
+	// Node is a scalar, a map or a list, with its source location. It is immutable.
 	Node = yamltree.Node
-	// NodeKind says which of the three a node is.
+	// NodeKind says whether a node is a scalar, a map or a list.
 	NodeKind = yamltree.Kind
-	// NodeMarks say what is in a tree, such as directives.
+	// NodeMarks are flags that say what a tree contains, such as directives.
 	NodeMarks = yamltree.Marks
 	// ScalarType is the type of a scalar, such as string or integer.
 	ScalarType = yamltree.Type
@@ -24,7 +24,7 @@ type (
 	Entry = yamltree.Entry
 	// Key is the key of an entry.
 	Key = yamltree.Key
-	// Via is the `$include` that brought a node.
+	// Via is the chain of includes through which a node was loaded.
 	Via = yamltree.Via
 	// Line is a line of a printed tree.
 	Line = yamltree.Line
@@ -45,7 +45,8 @@ const (
 	ListNode   = yamltree.List
 )
 
-// ParseYAML reads a text. name is the file that places and diagnostics name. The tree of an empty text is nil.
+// ParseYAML parses text. name is the file name to use in source locations and diagnostics. The tree of an empty text is
+// nil.
 func ParseYAML(name string, text []byte) (*Node, []diag.Diagnostic) {
 	return yamltree.Parse(source.New(name, text))
 }

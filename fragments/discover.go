@@ -36,68 +36,71 @@ var Warnings = []diag.Code{CodeSubdirectory, CodeNeverApplies, CodeSameCondition
 // followed. Hidden files and files that are not YAML are ignored.
 func Discover(fsys fs.FS, img Image) ([]*Fragment, []diag.Diagnostic) {
 	d := &discovery{fsys: fsys, img: img}
-	for _, e := range d.list("") {
+	for _, e := range d.readDir("") {
 		if name := e.Name(); len(name) > len("by") && strings.EqualFold(name[:len("by")], "by") {
-			d.entry(name, e)
+			d.scanEntry(name, e)
 		}
 	}
-	slices.SortFunc(d.found, Compare)
-	for i := 1; i < len(d.found); i++ {
-		if first, second := d.found[i-1], d.found[i]; SameCondition(first, second) {
+	slices.SortFunc(d.fragments, Compare)
+	for i := 1; i < len(d.fragments); i++ {
+		if first, second := d.fragments[i-1], d.fragments[i]; SameCondition(first, second) {
 			d.warn(CodeSameCondition, second.Path, "`"+second.Path+"` applies to the same cells as `"+first.Path+"`",
 				"merge one of the two files into the other")
 			w := &d.faults[len(d.faults)-1]
 			w.Labels = append(w.Labels, diag.Label{Span: newParser(img, first.Path).text.Whole(), Text: "the same condition"})
 		}
 	}
-	return d.found, d.faults
+	return d.fragments, d.faults
 }
 
+// discovery is the state of [Discover]. Its methods take paths relative to the directory of the image.
 type discovery struct {
-	fsys   fs.FS
-	img    Image
-	found  []*Fragment
-	faults []diag.Diagnostic
+	fsys      fs.FS
+	img       Image
+	fragments []*Fragment
+	faults    []diag.Diagnostic
 }
 
-// list returns the entries of a directory of the image.
-func (d *discovery) list(name string) []fs.DirEntry {
-	entries, err := fs.ReadDir(d.fsys, d.full(name))
+// readDir returns the entries of the directory name, and reports a fault if it cannot be read.
+func (d *discovery) readDir(name string) []fs.DirEntry {
+	entries, err := fs.ReadDir(d.fsys, d.fullPath(name))
 	if err != nil {
-		d.unreadable(name, err)
+		d.reportUnreadable(name, err)
 	}
 	return entries
 }
 
-func (d *discovery) full(name string) string { return path.Join(".", d.img.Dir, name) }
+// fullPath converts a path relative to the image to a path in d.fsys.
+func (d *discovery) fullPath(name string) string { return path.Join(".", d.img.Dir, name) }
 
-// stat describes an entry of a directory, or what it links to.
+// stat returns the FileInfo of e, whose path is name. It follows symbolic links.
 func (d *discovery) stat(name string, e fs.DirEntry) (fs.FileInfo, error) {
 	if e.Type()&fs.ModeSymlink == 0 {
 		return e.Info()
 	}
-	return fs.Stat(d.fsys, d.full(name))
+	return fs.Stat(d.fsys, d.fullPath(name))
 }
 
-// entry looks at a file or directory beside image.yaml whose name starts with `by`.
-func (d *discovery) entry(name string, e fs.DirEntry) {
+// scanEntry handles a file or directory beside image.yaml whose name starts with `by`. It scans a `by-*` directory for
+// fragments, and warns of a near miss such as `by_edition`.
+func (d *discovery) scanEntry(name string, e fs.DirEntry) {
 	info, err := d.stat(name, e)
-	axis := d.resembles(name)
+	axis := d.guessAxis(name)
 	switch {
 	case err != nil:
-		if strings.HasPrefix(name, prefix) {
-			d.unreadable(name, err)
+		if strings.HasPrefix(name, dirPrefix) {
+			d.reportUnreadable(name, err)
 		}
-	case info.IsDir() && strings.HasPrefix(name, prefix):
-		d.directory(name)
-	case axis != "" && (isYAML(name) || info.IsDir() && slices.ContainsFunc(d.list(name), hasYAML)):
+	case info.IsDir() && strings.HasPrefix(name, dirPrefix):
+		d.scanDir(name)
+	case axis != "" && (isYAML(name) || info.IsDir() && slices.ContainsFunc(d.readDir(name), isYAMLEntry)):
 		d.warn(CodeNeverApplies, name, "`"+name+"` looks like a fragment, but never applies",
 			"rename it to `by-"+axis+"/<value>.yaml`, or to something else if it is not a fragment")
 	}
 }
 
-// resembles returns the axis that a name seems to mean, as in `by_edition`, or "".
-func (d *discovery) resembles(name string) string {
+// guessAxis returns the axis that name probably refers to, such as `edition` for `by_edition`, or "".
+func (d *discovery) guessAxis(name string) string {
 	rest := strings.ToLower(strings.TrimLeft(name[len("by"):], "-_.+ "))
 	for _, axis := range append(d.img.Matrix.AxisNames(), matrix.FeatureAxis) {
 		after, ok := strings.CutPrefix(rest, strings.ToLower(axis))
@@ -108,31 +111,32 @@ func (d *discovery) resembles(name string) string {
 	return ""
 }
 
-// directory reads the fragments in a directory. The name of the directory is checked once, and only if it has files.
-func (d *discovery) directory(name string) {
-	files := d.files(name)
+// scanDir reads the fragments in a directory. The name of the directory is checked once, and only if it has files.
+func (d *discovery) scanDir(name string) {
+	files := d.yamlFiles(name)
 	if len(files) == 0 {
 		return
 	}
 	p := newParser(d.img, name)
-	axes, ok := p.directory(name)
+	axes, ok := p.parseDir(name)
 	d.faults = append(d.faults, p.faults...)
 	for _, file := range files {
 		if !ok {
 			return
 		}
 		p := newParser(d.img, file)
-		if f := p.file(file, axes); f != nil {
-			d.found = append(d.found, f)
+		if f := p.parseFile(file, axes); f != nil {
+			d.fragments = append(d.fragments, f)
 		}
 		d.faults = append(d.faults, p.faults...)
 	}
 }
 
-// files returns the paths of the YAML files in a fragment directory.
-func (d *discovery) files(dir string) []string {
+// yamlFiles returns the paths of the YAML files in the fragment directory dir. It skips hidden entries, and reports
+// subdirectories, unreadable files and misnamed fragments.
+func (d *discovery) yamlFiles(dir string) []string {
 	var files []string
-	for _, e := range d.list(dir) {
+	for _, e := range d.readDir(dir) {
 		name := path.Join(dir, e.Name())
 		info, err := d.stat(name, e)
 		switch {
@@ -141,11 +145,11 @@ func (d *discovery) files(dir string) []string {
 			d.warn(CodeSubdirectory, name, "files in the subdirectory `"+name+"` never apply",
 				"move fragments up into the `by-*` directory, and other files out of it")
 		case !isYAML(name):
-			d.nearFragment(name)
+			d.warnBadExtension(name)
 		case err != nil:
-			d.unreadable(name, err)
+			d.reportUnreadable(name, err)
 		case !info.Mode().IsRegular():
-			d.unreadable(name, errors.New("it is not a regular file"))
+			d.reportUnreadable(name, errors.New("it is not a regular file"))
 		default:
 			files = append(files, name)
 		}
@@ -153,8 +157,9 @@ func (d *discovery) files(dir string) []string {
 	return files
 }
 
-// nearFragment warns of a file that would be a fragment if it ended in `.yaml`, and has nearly that extension or none.
-func (d *discovery) nearFragment(name string) {
+// warnBadExtension warns if the file name has a misspelled YAML extension, or would be a fragment of the image with
+// `.yaml` appended.
+func (d *discovery) warnBadExtension(name string) {
 	stem, ok := source.YAMLStem(name)
 	if !ok {
 		stem = name
@@ -166,16 +171,16 @@ func (d *discovery) nearFragment(name string) {
 		"rename it to `"+stem+extension+"`, or to something else if it is not a fragment")
 }
 
-// isYAML reports whether a name ends like that of a YAML file. Fragments must end in `.yaml`.
+// isYAML reports whether name ends in `.yaml` or `.yml`, in any letter case. Only `.yaml` is valid for a fragment.
 func isYAML(name string) bool {
 	ext := strings.ToLower(path.Ext(name))
 	return layout.IsYAML(ext)
 }
 
-func hasYAML(e fs.DirEntry) bool { return isYAML(e.Name()) }
+func isYAMLEntry(e fs.DirEntry) bool { return isYAML(e.Name()) }
 
-func (d *discovery) unreadable(name string, err error) {
-	d.report(CodeUnreadable, name, "cannot read `"+d.full(name)+"`: "+diag.Cause(err),
+func (d *discovery) reportUnreadable(name string, err error) {
+	d.report(CodeUnreadable, name, "cannot read `"+d.fullPath(name)+"`: "+diag.Cause(err),
 		"make it a readable file or directory in the workspace, or remove it")
 }
 
@@ -184,7 +189,7 @@ func (d *discovery) warn(code diag.Code, name, message, help string) {
 	d.faults[len(d.faults)-1].Severity = diag.Warning
 }
 
-// report adds a fault whose place is a whole name.
+// report adds a fault that points at the whole path name.
 func (d *discovery) report(code diag.Code, name, message, help string) {
 	p := newParser(d.img, name)
 	p.fail(code, 0, len(name), message, help)

@@ -8,7 +8,7 @@
 //	by-edition+channel/pro+!stable.yaml     a position with all values but one
 //	by-feature/fips.yaml                    every cell, if image.yaml lists the feature
 //
-// Axes and values stand in the order of `matrix:`. Two files that apply to the same cells are a warning.
+// Axes and values must be written in the order of `matrix:`. Two files that apply to the same cells cause a warning.
 //
 // [Discover] returns the fragments in the order in which they apply. It reports files that would never apply, such as
 // one with a misspelled value or with the ending `.yml`. [Fragment.Matches] selects the fragments of a cell:

@@ -22,27 +22,27 @@ type Image struct {
 type Fragment struct {
 	// Path is relative to the directory of the image, with slashes.
 	Path string
-	// When matches the cells; nil for a feature.
+	// When selects the cells that the fragment applies to. It is nil for a feature.
 	When matrix.Selector
 	// Feature is the name of the feature, or "".
 	Feature string
 	// FeatureAt is the index of the feature in `features:`, -1 if the image does not enable it.
 	FeatureAt int
 
-	reason string
-	rank   []int // number of axes, their indexes, and minus the number of combinations that match
-	values []int // indexes of the matching values, with a -1 after each axis
+	reason       string
+	rank         []int // sort key: the number of axes, their indexes, the negated number of matching combinations
+	valueIndexes []int // second sort key: the indexes of the matching values, with -1 after each axis
 }
 
-// term is what a path says about one axis.
+// term is the condition that a fragment path puts on one axis, such as `pro,lab` or `!beta`.
 type term struct {
-	axis   matrix.Axis
-	named  []int // the sorted positions of the values that the path names
-	except bool  // the named values are those that do not match
+	axis    matrix.Axis
+	listed  []int // sorted indexes of the axis values that the path lists
+	negated bool  // the listed values are excluded, as in `!beta`
 }
 
-// blank returns a term without values for each axis.
-func blank(m matrix.Matrix) []term {
+// emptyTerms returns one term for each axis of m, with no values listed.
+func emptyTerms(m matrix.Matrix) []term {
 	terms := make([]term, len(m))
 	for i, axis := range m {
 		terms[i] = term{axis: axis}
@@ -50,12 +50,15 @@ func blank(m matrix.Matrix) []term {
 	return terms
 }
 
-func (t term) names() []string { return t.pick(true) }
+// listedValues returns the values that the path lists, whether or not the term is negated.
+func (t term) listedValues() []string { return t.values(true) }
 
-func (t term) matching() []string { return t.pick(!t.except) }
+// matchingValues returns the values of the axis that satisfy the term.
+func (t term) matchingValues() []string { return t.values(!t.negated) }
 
-func (t term) pick(named bool) []string {
-	positions := t.positions(named)
+// values returns the values of the axis that the path lists if listed is true, and all the others if it is false.
+func (t term) values(listed bool) []string {
+	positions := t.indexes(listed)
 	out := make([]string, len(positions))
 	for i, at := range positions {
 		out[i] = t.axis.Values[at]
@@ -63,57 +66,59 @@ func (t term) pick(named bool) []string {
 	return out
 }
 
-// positions returns those of the named values, or of the others.
-func (t term) positions(named bool) []int {
-	if named {
-		return t.named
+// indexes is like values, but returns the indexes of the values on the axis.
+func (t term) indexes(listed bool) []int {
+	if listed {
+		return t.listed
 	}
 	var out []int
 	for i := range t.axis.Values {
-		if _, found := slices.BinarySearch(t.named, i); !found {
+		if _, found := slices.BinarySearch(t.listed, i); !found {
 			out = append(out, i)
 		}
 	}
 	return out
 }
 
-// name adds a value of the axis.
-func (t *term) name(value string) {
+// addValue adds value to the listed values, unless it is already listed or the axis does not have it.
+func (t *term) addValue(value string) {
 	at := slices.Index(t.axis.Values, value)
-	if i, found := slices.BinarySearch(t.named, at); !found && at >= 0 {
-		t.named = slices.Insert(t.named, i, at)
+	if i, found := slices.BinarySearch(t.listed, at); !found && at >= 0 {
+		t.listed = slices.Insert(t.listed, i, at)
 	}
 }
 
-// newFragment makes a fragment. Terms without values do not count.
+// newFragment makes the fragment with the path name from terms, one for each axis of the matrix. Terms that list no
+// values are ignored.
 func newFragment(name string, terms []term) *Fragment {
 	f := &Fragment{Path: name, FeatureAt: -1, rank: []int{0}}
 	combinations := 1
 	var reasons []string
 	for at, t := range terms {
-		if len(t.names()) == 0 {
+		if len(t.listedValues()) == 0 {
 			continue
 		}
-		matching := t.matching()
+		matching := t.matchingValues()
 		f.When = append(f.When, matrix.Axis{Name: t.axis.Name, Values: matching})
 		reasons = append(reasons, t.reason())
 		combinations *= len(matching)
 		f.rank[0]++
 		f.rank = append(f.rank, at)
-		f.values = append(append(f.values, t.positions(!t.except)...), -1)
+		f.valueIndexes = append(append(f.valueIndexes, t.indexes(!t.negated)...), -1)
 	}
 	f.rank = append(f.rank, -combinations)
 	f.reason = strings.Join(reasons, " ∧ ")
 	return f
 }
 
+// reason formats the term for [Fragment.Reason], such as `edition=pro` or `channel ∉ {beta,edge}`.
 func (t term) reason() string {
-	names := t.names()
+	names := t.listedValues()
 	set := "{" + strings.Join(names, ",") + "}"
 	switch {
-	case t.except && len(names) == 1:
+	case t.negated && len(names) == 1:
 		return t.axis.Name + " ≠ " + names[0]
-	case t.except:
+	case t.negated:
 		return t.axis.Name + " ∉ " + set
 	case len(names) == 1:
 		return t.axis.Name + "=" + names[0]
@@ -144,11 +149,12 @@ func (f *Fragment) Matches(c matrix.Cell) bool {
 	return f.When.Match(c, "")
 }
 
-// Compare orders the fragments of an image as they apply.
+// Compare orders two fragments of an image by the order in which they are applied. The package comment lists the
+// criteria.
 func Compare(a, b *Fragment) int {
 	return cmp.Or(
 		slices.Compare(a.rank, b.rank),
-		slices.Compare(a.values, b.values),
+		slices.Compare(a.valueIndexes, b.valueIndexes),
 		strings.Compare(a.Feature, b.Feature),
 		strings.Compare(b.Path, a.Path), // the spelling without `!` first
 	)
@@ -159,4 +165,6 @@ func Compare(a, b *Fragment) int {
 func SameRank(a, b *Fragment) bool { return a.Feature == b.Feature && slices.Equal(a.rank, b.rank) }
 
 // SameCondition reports whether a and b apply to the same cells.
-func SameCondition(a, b *Fragment) bool { return SameRank(a, b) && slices.Equal(a.values, b.values) }
+func SameCondition(a, b *Fragment) bool {
+	return SameRank(a, b) && slices.Equal(a.valueIndexes, b.valueIndexes)
+}

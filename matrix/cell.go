@@ -50,7 +50,8 @@ func (c Cell) MarshalJSON() ([]byte, error) {
 const (
 	// ArchAxis is the axis that decides the architecture of a cell.
 	ArchAxis = "arch"
-	// FeatureAxis is what fragment paths write for features. No axis can have this name.
+	// FeatureAxis is the pseudo-axis in the paths of feature fragments, as in `by-feature/fips.yaml`. No axis can have
+	// this name.
 	FeatureAxis = "feature"
 	// DefaultArch is the architecture of a cell that names none.
 	DefaultArch = "amd64"
@@ -69,34 +70,34 @@ func ValidArch(s string) bool { return slices.Contains(Arches, s) }
 
 // ValidName reports whether s can be the name of an axis or a feature, or a value: [A-Za-z0-9][A-Za-z0-9.-]*.
 func ValidName(s string) bool {
-	return wordOnly(s) && s[0] != '.' && s[0] != '-'
+	return hasOnlyNameChars(s) && s[0] != '.' && s[0] != '-'
 }
 
 // ValidImageName reports whether s can be the name of an image: [A-Za-z0-9.-]+, but not `.` or `..`.
 func ValidImageName(s string) bool {
-	return wordOnly(s) && s != "." && s != ".."
+	return hasOnlyNameChars(s) && s != "." && s != ".."
 }
 
-// wordOnly reports whether s matches [A-Za-z0-9.-]+.
-func wordOnly(s string) bool {
+// hasOnlyNameChars reports whether s matches [A-Za-z0-9.-]+.
+func hasOnlyNameChars(s string) bool {
 	return s != "" && strings.Trim(s, "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789.-") == ""
 }
 
 // Slug returns the name of one output of a cell: the image, the values of the axes in order, the architecture if it is
 // not an axis, and the format, joined by `_`. Within one image, no two outputs have the same slug.
 func Slug(image string, c Cell, arch, format string) string {
-	var room [128]byte
-	slug := appendStem(room[:0], image, c)
+	var buf [128]byte
+	slug := appendStem(buf[:0], image, c)
 	if _, ok := c.Value(ArchAxis); !ok {
 		slug = append(append(slug, '_'), arch...)
 	}
 	return string(append(append(slug, '_'), format...))
 }
 
-// Stem returns how all slugs of a cell start: with the image and the values of the axes.
+// Stem returns the prefix that all slugs of the cell share: the image and the values of the axes, as in `gizmo_home`.
 func Stem(image string, c Cell) string {
-	var room [128]byte
-	return string(appendStem(room[:0], image, c))
+	var buf [128]byte
+	return string(appendStem(buf[:0], image, c))
 }
 
 func appendStem(dst []byte, image string, c Cell) []byte {

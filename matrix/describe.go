@@ -7,13 +7,14 @@ import (
 	"tailor/internal/diag"
 )
 
-// Describe says in short which of all cells are among some. `edition=pro|lab, arch=arm64` are the cells that have one
-// of these values on each axis, and `edition!=home` are those with any other edition. `; ` separates several such
-// groups. For cells with little in common it returns the first and a count, such as `edition=home, arch=amd64 and 6
-// other cells`. Other results are `all cells` and `no cells`.
-func Describe(some, all []Cell) string { return Describer(all)(some) }
+// Describe returns a short description of subset, a subset of the cells in all. `edition=pro|lab, arch=arm64` means the
+// cells that have one of these values on each axis, and `edition!=home` those with any other edition. `; ` separates
+// several such groups. For cells with little in common it returns the first and a count, such as `edition=home,
+// arch=amd64 and 6 other cells`. Other results are `all cells` and `no cells`.
+func Describe(subset, all []Cell) string { return Describer(all)(subset) }
 
-// Describer returns [Describe] for many calls with the same cells. The function is not safe for concurrent use.
+// Describer returns a function that is equivalent to [Describe] with a fixed all, and reuses its index of the cells
+// between calls. The function is not safe for concurrent use.
 func Describer(all []Cell) func(some []Cell) string {
 	d := &describer{all: all, positions: make(map[string][]int, len(all))}
 	for i, c := range all {
@@ -23,17 +24,19 @@ func Describer(all []Cell) func(some []Cell) string {
 	return d.describe
 }
 
+// describer is the state of a [Describer]. coords holds the coordinates of the cells in all, and outsideBuf is a buffer
+// that split reuses.
 type describer struct {
-	all              []Cell
-	positions        map[string][]int // in all, by the text of a cell
-	axes             Matrix           // nil until they are needed
-	indexes, outside [][]int
+	all                []Cell
+	positions          map[string][]int // indexes into all, by Cell.String
+	axes               Matrix           // computed lazily, together with coords
+	coords, outsideBuf [][]int
 }
 
-func (d *describer) describe(some []Cell) string {
+func (d *describer) describe(subset []Cell) string {
 	const mostProducts, mostBytes = 4, 120
-	at := make([]int, 0, len(some))
-	for _, c := range some {
+	at := make([]int, 0, len(subset))
+	for _, c := range subset {
 		at = append(at, d.positions[c.String()]...)
 	}
 	slices.Sort(at)
@@ -45,8 +48,8 @@ func (d *describer) describe(some []Cell) string {
 	}
 	inside, outside := d.split(at)
 	var texts []string
-	for _, s := range products(d.axes, inside, outside, mostProducts+1) {
-		texts = append(texts, s.text(d.axes))
+	for _, s := range coveringSelectors(d.axes, inside, outside, mostProducts+1) {
+		texts = append(texts, s.format(d.axes))
 	}
 	text := strings.Join(texts, "; ")
 	if others := len(at) - 1; others > 0 && (len(texts) > mostProducts || len(text) > mostBytes) {
@@ -55,25 +58,26 @@ func (d *describer) describe(some []Cell) string {
 	return text
 }
 
-// split returns the indexes of the cells at some sorted positions, and of the others.
+// split returns the coordinates of the cells of d.all at the sorted indexes at, and those of the other cells. outside
+// is valid only until the next call.
 func (d *describer) split(at []int) (inside, outside [][]int) {
 	if d.axes == nil {
 		d.axes = axesOf(d.all)
-		d.indexes = d.axes.indexes(d.all)
+		d.coords = d.axes.coordinates(d.all)
 	}
-	outside, next := d.outside[:0], 0
+	outside, next := d.outsideBuf[:0], 0
 	for _, i := range at {
-		inside, outside, next = append(inside, d.indexes[i]), append(outside, d.indexes[next:i]...), i+1
+		inside, outside, next = append(inside, d.coords[i]), append(outside, d.coords[next:i]...), i+1
 	}
-	outside = append(outside, d.indexes[next:]...)
-	d.outside = outside
+	outside = append(outside, d.coords[next:]...)
+	d.outsideBuf = outside
 	return inside, outside
 }
 
-// part splits all cells into those that are among some and the others.
-func part(some, all []Cell) (inside, outside []Cell) {
-	wanted := make(map[string]bool, len(some))
-	for _, c := range some {
+// partitionCells splits all into the cells that are in subset and those that are not, preserving their order.
+func partitionCells(subset, all []Cell) (inside, outside []Cell) {
+	wanted := make(map[string]bool, len(subset))
+	for _, c := range subset {
 		wanted[c.String()] = true
 	}
 	for _, c := range all {
@@ -102,8 +106,9 @@ func axesOf(cells []Cell) Matrix {
 	return m
 }
 
-// text returns the selector as Describe shows it. Each axis has the matching values or the others, whichever are fewer.
-func (s Selector) text(axes Matrix) string {
+// format returns s as [Describe] shows it. For each axis it lists the matching values after `=`, or the other values
+// after `!=` if those are fewer.
+func (s Selector) format(axes Matrix) string {
 	terms := make([]string, len(s))
 	for i, pin := range s {
 		axis, _ := axes.Axis(pin.Name)

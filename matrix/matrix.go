@@ -22,18 +22,18 @@ const MaxCells = 100_000
 
 const nameHelp = "use letters, digits, `.` and `-`, and begin with a letter or a digit"
 
-// Axis is a name and values in order. In a [Selector] it has the values that match.
+// Axis is a named, ordered list of values. In a [Selector], Values are the values that match.
 type Axis struct {
 	Name   string   `json:"name"`
 	Values []string `json:"values"`
-	// Span is the place of the name, and Spans are the places of the values. Both may be missing.
+	// Span is the source location of the name, and Spans are those of the values. Both may be missing.
 	Span  source.Span   `json:"-"`
 	Spans []source.Span `json:"-"`
-	// Not is for a Selector: the Values are those that do not match.
+	// Not negates the axis in a [Selector]: it then matches every value that is not in Values.
 	Not bool `json:"-"`
 }
 
-// NewAxis makes an axis from words with places.
+// NewAxis makes an axis from a name and values that carry their source locations.
 func NewAxis(name source.Word, values ...source.Word) Axis {
 	a := Axis{Name: name.Value, Span: name.Span}
 	for _, v := range values {
@@ -47,8 +47,8 @@ func (a *Axis) Add(v source.Word) {
 	a.Values, a.Spans = append(a.Values, v.Value), append(a.Spans, v.Span)
 }
 
-// word returns a value with its place.
-func (a *Axis) word(i int) source.Word {
+// valueWord returns value i with its source location, or with that of the axis name if the value has none.
+func (a *Axis) valueWord(i int) source.Word {
 	w := source.Word{Value: a.Values[i], Span: a.Span}
 	if i < len(a.Spans) {
 		w.Span = a.Spans[i]
@@ -67,11 +67,11 @@ func New(axes []Axis) (Matrix, []diag.Diagnostic) {
 	size := 1
 	for _, axis := range axes {
 		if first, ok := m.Axis(axis.Name); ok {
-			faults = append(faults, twice(axis.Span, first.Span, "axis `"+axis.Name+"` is declared twice",
+			faults = append(faults, duplicateFault(axis.Span, first.Span, "axis `"+axis.Name+"` is declared twice",
 				"merge the two lists of values, or rename one of the axes"))
 			continue
 		}
-		distinct, more := axis.check()
+		distinct, more := axis.validate()
 		m, faults = append(m, distinct), append(faults, more...)
 		if size > MaxCells {
 			continue
@@ -85,8 +85,8 @@ func New(axes []Axis) (Matrix, []diag.Diagnostic) {
 	return m, faults
 }
 
-// check returns the axis without repeated values, and its faults.
-func (a *Axis) check() (Axis, []diag.Diagnostic) {
+// validate checks the name and the values of a. It returns a copy without duplicate values, and the faults.
+func (a *Axis) validate() (Axis, []diag.Diagnostic) {
 	distinct := Axis{Name: a.Name, Span: a.Span}
 	var faults []diag.Diagnostic
 	fail := func(code diag.Code, at source.Span, message, help string) {
@@ -104,16 +104,16 @@ func (a *Axis) check() (Axis, []diag.Diagnostic) {
 	}
 	first := map[string]source.Span{}
 	for i, value := range a.Values {
-		v := a.word(i)
+		v := a.valueWord(i)
 		if at, ok := first[value]; ok {
-			faults = append(faults, twice(v.Span, at, "axis `"+a.Name+"` has the value `"+value+"` twice",
+			faults = append(faults, duplicateFault(v.Span, at, "axis `"+a.Name+"` has the value `"+value+"` twice",
 				"remove one of the two"))
 			continue
 		}
 		first[value] = v.Span
 		distinct.Add(v)
 		if a.Name == ArchAxis && !ValidArch(value) {
-			fail(CodeBadValue, v.Span, "unknown architecture `"+value+"`", diag.Choose(value, "value", Arches))
+			fail(CodeBadValue, v.Span, "unknown architecture `"+value+"`", diag.SuggestOrList(value, "value", Arches))
 		} else if !ValidName(value) {
 			fail(CodeBadValue, v.Span, "`"+value+"` cannot be a value of axis `"+a.Name+"`", nameHelp)
 		}
@@ -121,8 +121,8 @@ func (a *Axis) check() (Axis, []diag.Diagnostic) {
 	return distinct, faults
 }
 
-// twice makes the error about a repeated name.
-func twice(at, first source.Span, message, help string) diag.Diagnostic {
+// duplicateFault returns the error for an axis or value that is repeated at the span at; first is its first occurrence.
+func duplicateFault(at, first source.Span, message, help string) diag.Diagnostic {
 	d := diag.New(CodeTwice, at, message, help)
 	d.Labels = append(d.Labels, diag.Label{Span: first, Text: "first here"})
 	return d
@@ -146,11 +146,11 @@ func (m Matrix) AxisNames() []string {
 	return names
 }
 
-// Place returns the place of a value of an axis, or the zero Span.
+// Place returns the source location of value on axis, or the zero Span if the matrix has no such value.
 func (m Matrix) Place(axis, value string) source.Span {
 	a, _ := m.Axis(axis)
 	if i := slices.Index(a.Values, value); i >= 0 {
-		return a.word(i).Span
+		return a.valueWord(i).Span
 	}
 	return source.Span{}
 }

@@ -2,27 +2,27 @@ package matrix
 
 import "slices"
 
-// products returns selectors that together match all cells inside and none outside. It stops when there are more than
-// most allows.
-func products(axes Matrix, in, out [][]int, most int) []Selector {
+// coveringSelectors greedily picks selectors that together match every cell of in and no cell of out, both given as
+// coordinates. It stops after limit selectors, even if cells remain uncovered.
+func coveringSelectors(axes Matrix, in, out [][]int, limit int) []Selector {
 	in = slices.Clone(in)
 	var list []Selector
-	for len(in) > 0 && len(list) < most {
-		p := largest(axes, in, out)
+	for len(in) > 0 && len(list) < limit {
+		p := largestProduct(axes, in, out)
 		list = append(list, p.selector(axes))
-		in = slices.DeleteFunc(in, p.has)
+		in = slices.DeleteFunc(in, p.contains)
 	}
 	return list
 }
 
-// Product returns a selector that matches many of the cells inside, at least one, and none of those outside. It names
-// few axes and values.
+// Product returns a selector that matches as many cells of inside as it can find, at least one, and no cell of outside.
+// It prefers a selector with few axes and values. inside must not be empty.
 func (m Matrix) Product(inside, outside []Cell) Selector {
-	return largest(m, m.indexes(inside), m.indexes(outside)).selector(m)
+	return largestProduct(m, m.coordinates(inside), m.coordinates(outside)).selector(m)
 }
 
-// indexes returns for each cell the index of its value on each axis.
-func (m Matrix) indexes(cells []Cell) [][]int {
+// coordinates returns the coordinates of each cell: the index of its value on each axis of m.
+func (m Matrix) coordinates(cells []Cell) [][]int {
 	list := make([][]int, len(cells))
 	for i := range list {
 		list[i] = make([]int, len(m))
@@ -39,10 +39,11 @@ func (m Matrix) indexes(cells []Cell) [][]int {
 	return list
 }
 
-// product says for each axis which values take part.
+// product is a Cartesian product of axis values: p[i][n] is true if it includes value n of axis i.
 type product [][]bool
 
-func (p product) has(cell []int) bool {
+// contains reports whether p includes the cell with the given coordinates.
+func (p product) contains(cell []int) bool {
 	for axis, n := range cell {
 		if !p[axis][n] {
 			return false
@@ -51,7 +52,7 @@ func (p product) has(cell []int) bool {
 	return true
 }
 
-// selector leaves out axes of which all values take part.
+// selector converts p to a Selector, omitting the axes on which p includes every value.
 func (p product) selector(axes Matrix) Selector {
 	var s Selector
 	for i, axis := range axes {
@@ -68,18 +69,19 @@ func (p product) selector(axes Matrix) Selector {
 	return s
 }
 
-// largest returns a product with many cells from inside and none from outside. The result depends on the order in which
-// the axes are widened, so each axis is the first one once.
-func largest(axes Matrix, inside, outside [][]int) product {
-	start := span(axes, inside)
-	if slices.ContainsFunc(outside, start.has) {
-		start = span(axes, inside[:1])
+// largestProduct returns a product that contains many cells of inside and none of outside. The result of widening
+// depends on the order of the axes, so it tries starting with each axis, and keeps the product with the most cells,
+// then the shortest text.
+func largestProduct(axes Matrix, inside, outside [][]int) product {
+	start := boundingProduct(axes, inside)
+	if slices.ContainsFunc(outside, start.contains) {
+		start = boundingProduct(axes, inside[:1])
 	}
 	var best product
 	mostCells, shortest := 0, 0
 	for first := range axes {
 		if first > 0 && !slices.Contains(start[len(axes)-first], false) {
-			continue // the order before this one began with an axis that cannot be widened
+			continue // same result as the previous order, whose first axis already has all values
 		}
 		p := make(product, len(start))
 		for i := range p {
@@ -88,9 +90,9 @@ func largest(axes Matrix, inside, outside [][]int) product {
 		for i := range axes {
 			p.widen(len(axes)-1-(first+i)%len(axes), inside, outside)
 		}
-		cells, length := 0, len(p.selector(axes).text(axes))
+		cells, length := 0, len(p.selector(axes).format(axes))
 		for _, c := range inside {
-			if p.has(c) {
+			if p.contains(c) {
 				cells++
 			}
 		}
@@ -101,8 +103,8 @@ func largest(axes Matrix, inside, outside [][]int) product {
 	return best
 }
 
-// span returns the smallest product that has all the cells.
-func span(axes Matrix, cells [][]int) product {
+// boundingProduct returns the smallest product that contains all of cells.
+func boundingProduct(axes Matrix, cells [][]int) product {
 	p := make(product, len(axes))
 	for i, axis := range axes {
 		p[i] = make([]bool, len(axis.Values))
@@ -113,8 +115,8 @@ func span(axes Matrix, cells [][]int) product {
 	return p
 }
 
-// widen adds all values of an axis if that brings in no cell from outside. Otherwise it adds the values that bring in
-// only cells from inside.
+// widen extends p to all values of axis if p then contains no cell of outside. Otherwise it uses the values for which p
+// contains a cell of inside and none of outside.
 func (p product) widen(axis int, inside, outside [][]int) {
 	if !slices.Contains(p[axis], false) {
 		return
@@ -123,27 +125,28 @@ func (p product) widen(axis int, inside, outside [][]int) {
 	for n := range p[axis] {
 		p[axis][n] = true
 	}
-	if !slices.ContainsFunc(outside, p.has) {
+	if !slices.ContainsFunc(outside, p.contains) {
 		return
 	}
 	for _, c := range inside {
-		values[c[axis]] = values[c[axis]] || p.has(c)
+		values[c[axis]] = values[c[axis]] || p.contains(c)
 	}
 	for _, c := range outside {
-		values[c[axis]] = values[c[axis]] && !p.has(c)
+		values[c[axis]] = values[c[axis]] && !p.contains(c)
 	}
 	p[axis] = values
 }
 
-// Selectors returns selectors that leave some cells of the matrix and drop the others: those that include the cells, or
-// those that exclude the others, whichever are fewer. Both are empty for all cells.
-func (m Matrix) Selectors(some []Cell) (include, exclude []Selector) {
-	inside, outside := part(some, m.Cells())
+// Selectors returns selectors for which [Matrix.Select] yields exactly the cells in subset, which must not be empty. It
+// returns either include selectors or exclude selectors, whichever are fewer. Both are empty if subset has all cells of
+// m.
+func (m Matrix) Selectors(subset []Cell) (include, exclude []Selector) {
+	inside, outside := partitionCells(subset, m.Cells())
 	if len(outside) == 0 {
 		return nil, nil
 	}
-	in, out := m.indexes(inside), m.indexes(outside)
-	include, exclude = products(m, in, out, len(in)), products(m, out, in, len(out))
+	in, out := m.coordinates(inside), m.coordinates(outside)
+	include, exclude = coveringSelectors(m, in, out, len(in)), coveringSelectors(m, out, in, len(out))
 	if len(include) < len(exclude) {
 		return include, nil
 	}

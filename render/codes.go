@@ -15,8 +15,8 @@ import (
 // The codes of this package; docs/errors.md has an example of each and what to do.
 const (
 	CodeJoinedKey          diag.Code = "T0118" // warning: a key with a colon in it and no value
-	CodeJoinedItem         diag.Code = "T0120" // warning: an item of a list that belongs to the text before it
-	CodeUnknownKey         diag.Code = "T0201" // a key that tailor does not know in this place
+	CodeJoinedItem         diag.Code = "T0120" // warning: a list item that YAML joins to the string before it
+	CodeUnknownKey         diag.Code = "T0201" // a key that is not allowed in its map
 	CodeWrongShape         diag.Code = "T0202" // a value of the wrong kind
 	CodeMissingKey         diag.Code = "T0203" // a missing key
 	CodeBadName            diag.Code = "T0204" // an image name with characters that cannot be in a slug
@@ -37,7 +37,7 @@ const (
 	CodeBadFileName        diag.Code = "T0220" // a `fileName` or `imageName` that no file can have
 	CodeSameImage          diag.Code = "T0234" // two built images with the same name
 	CodeSelectorsAlone     diag.Code = "T0308" // `selectors` without `matrix`
-	CodeNoCells            diag.Code = "T0309" // a matrix without a cell that the selectors keep
+	CodeNoCells            diag.Code = "T0309" // selectors that exclude every cell of the matrix
 	CodeNoSuchCell         diag.Code = "T0333" // warning: a fragment that applies to no cell
 	CodeFeatureWithoutFile diag.Code = "T0334" // warning: a feature without a fragment
 	CodeOriginalOrder      diag.Code = "T0350" // warning: fragments that the original tailor merges in another order
@@ -45,7 +45,7 @@ const (
 	CodeIncludeEscape      diag.Code = "T0412" // an `$include` of a file outside the workspace
 	CodeRemoveUnmatched    diag.Code = "T0413" // warning: a `$remove` item that matches nothing in any cell
 	CodeUnorderedSet       diag.Code = "T0414" // warning: two fragments of equal rank that `$set` one value
-	CodeIdleSet            diag.Code = "T0415" // warning: a `$set` to the value that is there already
+	CodeIdleSet            diag.Code = "T0415" // warning: a `$set` that repeats the inherited value
 	CodeNotIncluded        diag.Code = "T0416" // warning: a file that nothing includes, beside files that are included
 	CodeRepeatedItem       diag.Code = "T0417" // warning: an item that a list holds already
 	CodeKeyNowhere         diag.Code = "T0419" // warning: a `$merge` by a key that no item of the list has
@@ -59,14 +59,14 @@ const (
 	CodeOverride           diag.Code = "T0510" // a `--set` that overrides no param
 	CodeUnknownName        diag.Code = "T0601" // a name on the command line that is neither an image nor a cell
 	CodeEmptySelection     diag.Code = "T0605" // a selection without a cell
-	CodeNotTaken           diag.Code = "T0632" // a new image that the workspace would leave out
-	CodeUnfinished         diag.Code = "T0633" // the journal of a stopped edit; a warning if the sources are whole
+	CodeNotTaken           diag.Code = "T0632" // a new image that the workspace would not find
+	CodeUnfinished         diag.Code = "T0633" // the journal of a killed edit; a warning unless it is half applied
 	CodeTooManyErrors      diag.Code = "T0690" // the remaining cells are not rendered
 	CodeAssetOutside       diag.Code = "T0801" // warning: a path in a config that leaves the workspace
 	CodeAssetTooLarge      diag.Code = "T0802" // warning: a large file, which is copied only if `assets:` lists it
 	CodeAssetIrregular     diag.Code = "T0803" // warning: a config names something that is not a file
 	CodeNoAsset            diag.Code = "T0804" // an entry of `assets:` without a file
-	CodeTooManyAssets      diag.Code = "T0805" // a config that names more files than tailor takes
+	CodeTooManyAssets      diag.Code = "T0805" // configs that name more assets than the limit
 	CodeEdited             diag.Code = "T0810" // warning: a file that was edited after tailor wrote it
 	CodeEditedStale        diag.Code = "T0811" // warning: a stale file that was edited after tailor wrote it
 	CodeUnspelt            diag.Code = "T0813" // warning: a file whose name cannot be in a dependency file
@@ -76,9 +76,9 @@ const (
 	CodeWholeDirectory     diag.Code = "T0831" // warning: a directory with an image or with output, named as a source
 	CodePointer            diag.Code = "T0832" // warning: a pointer of Git LFS in place of a file
 	CodeSetID              diag.Code = "T0833" // warning: set-id bits that a copy cannot keep
-	CodeUncounted          diag.Code = "T0834" // warning: an input that does not count for the digest
+	CodeUncounted          diag.Code = "T0834" // warning: an input whose changes will not trigger a rebuild
 	CodeNotReplaced        diag.Code = "T0835" // warning: a user's file at the path of a base image or generated file
-	CodeNoCell             diag.Code = "T0836" // warning: a config beside the exported ones that no cell makes
+	CodeNoCell             diag.Code = "T0836" // warning: a config among the exported ones that belongs to no cell
 	CodeQuotedArgs         diag.Code = "T0857" // warning: arguments of jobs that cannot be split at blanks
 	CodeSubmodule          diag.Code = "T0858" // warning: a submodule whose commit is not in the clone
 	CodeEmptySubmodule     diag.Code = "T0860" // warning: an input that is a submodule and not checked out
@@ -88,7 +88,7 @@ const (
 	CodeNamesake       diag.Code = "T0475" // warning: two items for one user, module or partition
 	CodeConflictMarker diag.Code = "T0476" // warning: a merge conflict in a file that is included as a text
 	CodeSecondDisk     diag.Code = "T0477" // warning: a disk that is appended to that of an earlier file
-	CodeUndone         diag.Code = "T0478" // warning: an item that Image Customizer undoes with one of an earlier file
+	CodeUndone         diag.Code = "T0478" // warning: an item that an earlier file cancels in Image Customizer
 	CodeIgnoredInclude diag.Code = "T0867" // warning: a file that git ignores, whose content would be published
 	CodeSharedOutput   diag.Code = "T0863" // warning: cells that write side outputs into one directory
 	CodeBaseArch       diag.Code = "T0865" // warning: a base that may have another architecture than its cell
@@ -111,28 +111,28 @@ var Warnings = append([]diag.Code{
 	CodeNamesake, CodeConflictMarker, CodeBaseArch, CodeLateFiles, CodeSecondDisk, CodeUndone, CodeIgnoredInclude,
 	keycheck.CodeKey, keycheck.CodeValue, keycheck.CodeShape,
 	CodeAssetOutside, CodeAssetTooLarge, CodeAssetIrregular, CodeEdited, CodeEditedStale, CodeUnspelt, checks.CodeIdle,
-}, slices.Concat(fragments.Warnings, slipWarnings)...)
+}, slices.Concat(fragments.Warnings, mistakeWarnings)...)
 
-// The codes of warnings about ordinary slips; docs/errors.md has an example of each and what to do.
+// The codes of warnings about common mistakes; docs/errors.md has an example of each and what to do.
 const (
 	CodeSplitValue      diag.Code = "T0130" // a value that a comma splits, between brackets
-	CodeNoValue         diag.Code = "T0131" // a null that nobody wrote
-	CodeForeignOperator diag.Code = "T0132" // a text that another tool would take for an edit
+	CodeNoValue         diag.Code = "T0131" // an implicit null: a key or `-` without a value
+	CodeForeignOperator diag.Code = "T0132" // a merge operator of another tool, which is plain data here
 	CodeIdleMember      diag.Code = "T0230" // a pattern in `images` that matches no image
-	CodeNotRead         diag.Code = "T0231" // a file or link that is nearly an image or a tailor.yaml
+	CodeNotRead         diag.Code = "T0231" // a misnamed image.yaml or tailor.yaml, or a link that is skipped
 	CodeIgnoredKey      diag.Code = "T0232" // a misspelt key where unknown keys are ignored
 	CodeWrongLevel      diag.Code = "T0233" // a key of a config that was meant for another level
 	CodeIdleUnset       diag.Code = "T0470" // an `$unset` that removes nothing in any cell
-	CodeNoTarget        diag.Code = "T0471" // an override or edit that misses the value which it was meant for
+	CodeNoTarget        diag.Code = "T0471" // an override or edit without an inherited value to apply to
 	CodeIdleEmpty       diag.Code = "T0472" // a `[]` or `{}` that does not clear the inherited value
 	CodeLeftEmpty       diag.Code = "T0473" // an empty map that an `$unset` leaves
 	CodeIdlePolicy      diag.Code = "T0474" // a policy that applies to no value
 	CodeUnfilledName    diag.Code = "T0520" // a `${name}` where names are not filled in
 	CodeCapturedName    diag.Code = "T0521" // a `${name}` that is a variable of the script around it
-	CodeAfterFill       diag.Code = "T0522" // an edit of a list that holds only until names are filled in
+	CodeAfterFill       diag.Code = "T0522" // a list edit whose result is wrong once names are filled in
 )
 
-var slipWarnings = []diag.Code{
+var mistakeWarnings = []diag.Code{
 	CodeSplitValue, CodeNoValue, CodeForeignOperator, CodeIdleMember, CodeNotRead, CodeIgnoredKey, CodeWrongLevel,
 	CodeIdleUnset, CodeNoTarget, CodeIdleEmpty, CodeLeftEmpty, CodeIdlePolicy,
 	CodeUnfilledName, CodeCapturedName, CodeAfterFill,

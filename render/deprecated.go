@@ -9,7 +9,7 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// Parallel calls do(worker, i) for each i below n, on some workers.
+// Parallel calls do(worker, i) for each i below n, on up to workers goroutines.
 //
 // Deprecated: It has nothing to do with rendering. Use [sync.WaitGroup.Go].
 func Parallel(n, workers int, do func(worker, i int)) { work.Parallel(n, workers, do) }
@@ -19,7 +19,7 @@ func Parallel(n, workers int, do func(worker, i int)) { work.Parallel(n, workers
 // Deprecated: It has nothing to do with rendering. Use [encoding/json.Encoder].
 func PrintJSON(w io.Writer, v any) error { return jsonout.Print(w, v) }
 
-// IdleConfigs returns the key `config` of each fragment that does not change any config.
+// IdleConfigs returns the `config` key of each fragment of img that changes no config.
 //
 // Deprecated: Use [tailor/render/lint.IdleConfigs].
 func (plan *Plan) IdleConfigs(img *Image) []*yamltree.Key {

@@ -9,16 +9,16 @@
 //		fmt.Println(r.Output.Slug, len(r.Text()))
 //	}
 //
-// Errors and warnings go to a [Report], and the functions go on after an error to find more. Look at the report
-// before you write anything. docs/reference describes the files that this package reads.
+// Errors and warnings go to a [Report], and the functions go on after an error to find more. Check the report before
+// you write anything. docs/reference describes the files that this package reads.
 //
 // The names of the files say which step they belong to:
 //
 //	workspace*  finding and reading files
 //	settings_*  decoding tailor.yaml and image.yaml
-//	select*     from the words of a command line to cells
+//	select*     resolving command-line arguments to cells
 //	plan*       layers, cells, and the merge of their configs
-//	hooks_*     what single tasks need beyond a plan
+//	hooks_*     extra APIs for particular commands, such as lint and absorb
 //
 // Most programs should start with package engine, which puts the steps of each command together.
 package render

@@ -11,8 +11,8 @@ import (
 // Known lists the keys of the maps that are decoded, read or left alone, by their place in the JSON Schemas.
 func Known() map[string][]string {
 	out := map[string][]string{}
-	for at, k := range map[string]keys{
-		"tailor":                                           manifestKeys,
+	for at, k := range map[string]keySpec{
+		"tailor":                                           workspaceKeys,
 		"tailor/properties/images":                         imagesKeys,
 		"tailor/properties/baseImages/items":               baseImageKeys,
 		"tailor/properties/render":                         renderKeys,
@@ -37,7 +37,7 @@ func Known() map[string][]string {
 func Words() map[string][]string {
 	return map[string][]string{
 		"image/properties/operation":                            ic.OperationNames(),
-		"image/definitions/merge/items/properties/list/anyOf/0": listValues[:len(listValues)-1],
+		"image/definitions/merge/items/properties/list/anyOf/0": listPolicyValues[:len(listPolicyValues)-1],
 		"image/definitions/format":                              matrix.Formats,
 		"image/definitions/matrix/properties/arch/items":        matrix.Arches,
 		"image/definitions/base/properties/arch/anyOf/0":        append(slices.Clone(matrix.Arches), "$unset"),

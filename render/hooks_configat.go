@@ -8,14 +8,14 @@ import (
 	"tailor/internal/layout"
 )
 
-// ConfigAt returns a function that renders the config with a path from the root, whether its cell is selected or not.
-// The function returns nil if no cell makes that file. Faults go to the report of the workspace. It is not safe for
-// concurrent use.
+// ConfigAt returns a function that renders the config at name, a path from the root, whether its cell is selected or
+// not. The function returns nil if no cell produces that file, and adds faults to the report of the workspace. It is
+// not safe for concurrent use.
 func (w *Workspace) ConfigAt() func(name string) *Rendering {
 	cells, evaluated := map[string]*Cell{}, map[*Image]bool{}
 	return func(name string) *Rendering {
 		for _, img := range w.Images {
-			if evaluated[img] || !img.mayMake(name) {
+			if evaluated[img] || !img.mayHaveConfigAt(name) {
 				continue
 			}
 			evaluated[img] = true
@@ -27,8 +27,8 @@ func (w *Workspace) ConfigAt() func(name string) *Rendering {
 			}
 		}
 		if c := cells[name]; c != nil {
-			all := c.render(c.Image.renderer())
-			w.report.AddIn(c.name(), c.found...)
+			all := c.render(c.Image.newRenderer())
+			w.report.AddIn(c.name(), c.diags...)
 			if i := slices.IndexFunc(all, func(r Rendering) bool { return r.Path() == name }); i >= 0 {
 				return &all[i]
 			}
@@ -37,22 +37,22 @@ func (w *Workspace) ConfigAt() func(name string) *Rendering {
 	}
 }
 
-// mayMake reports whether a path from the root can be that of a config of the image.
-func (i *Image) mayMake(name string) bool {
+// mayHaveConfigAt reports whether name, a path from the root, can be a config of the image. It evaluates no cells.
+func (i *Image) mayHaveConfigAt(name string) bool {
 	return i.Dir == path.Dir(name) && !i.Converts() && !i.broken && layout.IsYAML(name) &&
 		(i.fileName() != nil || strings.HasPrefix(path.Base(name), i.Name+"_"))
 }
 
-// RenderAll renders all cells of an image, whether they are selected or not, and reports nothing. It leaves out cells
-// with errors, and then complete is false.
+// RenderAll renders all cells of img, whether they are selected or not, and reports nothing. It omits cells with
+// errors; complete is false if it omitted any.
 func (w *Workspace) RenderAll(img *Image) (all []Rendering, complete bool) {
 	cells, complete := w.evaluateSilently(img)
 	if !complete {
 		return nil, false
 	}
-	m := img.renderer()
+	m := img.newRenderer()
 	for _, c := range cells {
-		if more := c.render(m); hasError(c.found) {
+		if more := c.render(m); hasError(c.diags) {
 			complete = false
 		} else {
 			all = append(all, more...)

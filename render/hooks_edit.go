@@ -12,10 +12,10 @@ import (
 	"tailor/matrix"
 )
 
-// Document is a part of a file, with the whole file around it.
+// Document is a YAML node together with the file that contains it.
 type Document struct {
 	File *source.File
-	// Root is the whole file, Node the part.
+	// Root is the tree of the whole file, and Node is the subtree of interest.
 	Root, Node *yamltree.Node
 }
 
@@ -25,47 +25,48 @@ func (w *Workspace) Definition(img *Image) Document {
 	return Document{img.file, root, img.node}
 }
 
-// CanAdd reports why an image with this name cannot be added in a directory of the same name. unnamed is the list in
-// tailor.yaml to which the directory must be added. It is the zero Document if the image is found without that.
+// CanAdd checks that an image called name can be added in a directory of the same name, and returns the errors if not.
+// unnamed is the `images.members` list of tailor.yaml if the directory must be added to that list, else the zero
+// Document.
 func (w *Workspace) CanAdd(name Arg) (unnamed Document, _ []diag.Diagnostic) {
 	var f faults
 	if !matrix.ValidImageName(name.Value) {
 		f.add(BadName(name))
 	}
 	if other := w.Image(name.Value); other != nil {
-		f.unique([]Arg{other.name(), name}, "two images would be named `%s`", "choose another name: it starts every slug")
+		f.checkUnique([]Arg{other.nameArg(), name}, "two images would be named `%s`", "choose another name: it starts every slug")
 	}
 	if w.marker == layout.Image {
 		f.failAt(CodeNotTaken, name.Span, "a lone `"+layout.Image+"` is a workspace of one image",
 			"create a `"+layout.Workspace+"`, and move the image and its fragments into a directory beside it")
 	}
-	if len(f.found) > 0 {
-		return unnamed, f.found
+	if len(f.diags) > 0 {
+		return unnamed, f.diags
 	}
 	doc := w.files.load(w.marker)
 	root, _ := doc.parse()
 	images := root.Get("images")
-	var known faults // what is wrong with the lists was reported
-	for _, m := range known.words(images.Get("exclude"), "exclude") {
+	var ignored faults // Open already reported the faults of these lists
+	for _, m := range ignored.stringList(images.Get("exclude"), "exclude") {
 		if layout.Matches(m.Value, name.Value) {
 			f.failAt(CodeNotTaken, name.Span, "`images.exclude` excludes the directory `"+name.Value+"`",
 				"choose another name, or change the pattern", diag.Label{Span: m.Span, Text: "excluded here"})
-			return unnamed, f.found
+			return unnamed, f.diags
 		}
 	}
 	members := images.Get("members")
-	takes := func(m Arg) bool { return layout.Takes(m.Value, name.Value) }
+	coversName := func(m Arg) bool { return layout.MatchesMember(m.Value, name.Value) }
 	switch {
 	case members.IsNull() && layout.IsHidden(name.Value):
 		f.failAt(CodeNotTaken, name.Span, "tailor does not look for images in the directory `"+name.Value+"`",
 			"choose a name that does not begin with a dot, or list the directories in `images.members`")
-	case !members.IsNull() && !slices.ContainsFunc(known.words(members, "members"), takes):
+	case !members.IsNull() && !slices.ContainsFunc(ignored.stringList(members, "members"), coversName):
 		unnamed = Document{doc.file, root, members}
 	}
-	return unnamed, f.found
+	return unnamed, f.diags
 }
 
-// CheckAxis reports why the image cannot have another axis, or more values of one.
+// CheckAxis returns the errors that adding values to axis would cause in the matrix of the image. The axis may be new.
 func (i *Image) CheckAxis(axis Arg, values []Arg) []diag.Diagnostic {
 	axes := slices.Clone(i.Matrix)
 	at := slices.Index(i.Matrix.AxisNames(), axis.Value)
@@ -81,18 +82,19 @@ func (i *Image) CheckAxis(axis Arg, values []Arg) []diag.Diagnostic {
 }
 
 // NewFragment returns the fragment for the cells that args select: each `axis=value[,value]`, in any order, or
-// `feature=NAME` alone. It returns nil if they are wrong, or if another image in the directory cannot have the path.
+// `feature=NAME` alone. It returns nil and errors if args are invalid, or if the path of the fragment would be invalid
+// for another image in the same directory.
 func (w *Workspace) NewFragment(img *Image, args []Arg) (*fragments.Fragment, []diag.Diagnostic) {
 	name, faults := img.fragmentPath(args)
 	if len(faults) > 0 {
 		return nil, faults
 	}
-	fragment, faults := fragments.Parse(name, img.paths())
+	fragment, faults := fragments.Parse(name, img.fragmentInfo())
 	for _, other := range w.Images {
 		if other == img || other.Dir != img.Dir {
 			continue
 		}
-		_, more := fragments.Parse(name, other.paths())
+		_, more := fragments.Parse(name, other.fragmentInfo())
 		for _, f := range more {
 			f.Notes = append(f.Notes, "`"+other.Name+"` is in the same directory, so it would have this fragment too")
 			faults = append(faults, f)
@@ -104,12 +106,13 @@ func (w *Workspace) NewFragment(img *Image, args []Arg) (*fragments.Fragment, []
 	return fragment, nil
 }
 
-// paths returns what the fragments need to know of the image.
-func (i *Image) paths() fragments.Image {
+// fragmentInfo returns what package fragments needs to find and parse the fragments of the image.
+func (i *Image) fragmentInfo() fragments.Image {
 	return fragments.Image{Dir: i.Dir, Matrix: i.Matrix, Features: i.Features}
 }
 
-// fragmentPath spells the path of a fragment.
+// fragmentPath returns the path of the fragment for the cells that args select, such as `by-edition/pro.yaml` for
+// `edition=pro`.
 func (i *Image) fragmentPath(args []Arg) (string, []diag.Diagnostic) {
 	const feature = matrix.FeatureAxis + "="
 	for _, arg := range args {

@@ -10,44 +10,45 @@ import (
 
 // Plan has the selected cells, in the order of the images and their matrices.
 type Plan struct {
-	// Lean saves memory where the cells are rendered once: each then merges its params again when it is asked for them.
+	// Lean saves memory if the cells are rendered only once: a rendered cell drops its merged sections, such as
+	// `params`, and merges them again on demand.
 	Lean  bool
 	Cells []*Cell
 	// Partial is true if only some cells are selected. Other files in the output directory are then not stale.
 	Partial bool
-	// Observe, if set, is called for the paths that were merged, see [directives.Merger]. Several goroutines call it.
+	// Observe, if set, is called for each path that is merged, see [directives.Merger]. Several goroutines call it.
 	Observe func(directives.Place)
 	// Inspect, if set, is called for each config that is rendered. Several goroutines call it.
 	Inspect func(Rendering)
 
 	w           *Workspace
 	sharded     bool
-	cut         bool // by Keep or Shard
-	index       cellIndex
+	narrowed    bool      // Keep or Shard may have removed outputs
+	index       cellIndex // built on demand by describeCells
 	conversions []Rendering
-	all         map[*Image][]*Cell // of the selected images, those cells that were evaluated
-	skipped     map[*Image]slugSet // what `skip` drops, if the plan is not partial
+	evaluated   map[*Image][]*Cell // the evaluated cells of each selected image, selected or not
+	skipped     map[*Image]slugSet // the slugs that `skip` drops, if the plan is not partial
 }
 
 // Plan loads the fragments of the selected images and evaluates their cells. It reports the faults of selected cells
 // only. docs/reference/cli.md describes selections.
 func (w *Workspace) Plan(s Selection) *Plan {
-	plan := &Plan{w: w, Partial: s.Partial || !s.IsEmpty(), all: map[*Image][]*Cell{}, skipped: map[*Image]slugSet{}}
-	w.report.Where = plan.where
-	p := w.picker(s)
+	plan := &Plan{w: w, Partial: s.Partial || !s.IsEmpty(), evaluated: map[*Image][]*Cell{}, skipped: map[*Image]slugSet{}}
+	w.report.Where = plan.describeCells
+	p := w.newPicker(s)
 	for _, img := range w.Images {
-		if !p.wants(img) {
+		if !p.mayPickFrom(img) {
 			continue
 		}
 		before := w.report.Errors()
 		w.loadLayers(img)
 		if w.report.Errors() == before && !img.broken {
-			plan.add(img, p)
+			plan.addImage(img, p)
 		}
 	}
 	w.checkOverrides(p.report)
 	if w.report.Errors() == 0 {
-		w.unknownSlugs(p)
+		w.reportUnknownSlugs(p)
 	}
 	if len(plan.Cells) == 0 && w.report.Errors()+p.report.Errors() == 0 {
 		p.report.Add(w.emptySelection(s))
@@ -55,29 +56,30 @@ func (w *Workspace) Plan(s Selection) *Plan {
 	return plan
 }
 
-// add evaluates the cells of an image and keeps the selected ones.
-func (plan *Plan) add(img *Image, p *picker) {
-	cells := img.expand()
-	if !img.readsForCells() { // else all files count as inputs, and must be read while the workspace is open
+// addImage evaluates the cells of img, adds those that p selects to the plan, and reports their faults.
+func (plan *Plan) addImage(img *Image, p *picker) {
+	cells := img.expandCells()
+	if !img.hasPerCellIncludes() { // else every cell's includes are inputs: read them while the workspace is open
 		cells = p.candidates(img)
 	}
-	plan.all[img] = plan.w.evaluate(img, cells)
-	for _, c := range plan.all[img] {
+	plan.evaluated[img] = plan.w.evaluateCells(img, cells)
+	for _, c := range plan.evaluated[img] {
 		switch {
 		case p.pick(c):
 			plan.Cells = append(plan.Cells, c)
-			plan.w.report.AddIn(c.name(), c.found...)
-			c.found = nil
+			plan.w.report.AddIn(c.name(), c.diags...)
+			c.diags = nil
 		case !plan.Partial:
 			plan.skipped[img] = plan.skipped[img].with(c)
 		}
 	}
 }
 
-// AllCells returns the cells of an image of the plan, selected or not. It evaluates those that the selection ruled out.
+// AllCells returns all cells of img, an image of the plan, selected or not. It evaluates the cells that planning
+// skipped.
 func (plan *Plan) AllCells(img *Image) []*Cell {
-	known := plan.all[img]
-	if known == nil || len(known) == img.count {
+	known := plan.evaluated[img]
+	if known == nil || len(known) == img.cellCount {
 		return known
 	}
 	all := plan.w.Evaluate(img)
@@ -86,19 +88,19 @@ func (plan *Plan) AllCells(img *Image) []*Cell {
 			all[i], known = known[0], known[1:]
 		}
 	}
-	plan.all[img] = all
+	plan.evaluated[img] = all
 	return all
 }
 
-// Skipped reports whether a slug belongs to an existing cell that `skip` drops. If the cells of a skipped image are not
-// known because of an error, all its slugs count.
+// Skipped reports whether slug belongs to an existing cell that `skip` drops. If the cells of a skipped image are
+// unknown because of an error, it reports true for every slug of that image.
 func (plan *Plan) Skipped(slug string) bool {
 	img := plan.w.ImageOf(slug)
 	if img == nil {
 		return false
 	}
 	if img.Skip && plan.skipped[img] == nil {
-		plan.skipped[img] = slugSet{}.with(&Cell{Image: img}) // it may have any slug of the image
+		plan.skipped[img] = slugSet{}.with(&Cell{Image: img}) // a prefix that matches all its slugs
 		if cells, ok := plan.w.evaluateSilently(img); ok {
 			plan.skipped[img] = slugSet{}.with(cells...)
 		}
@@ -106,9 +108,11 @@ func (plan *Plan) Skipped(slug string) bool {
 	return plan.skipped[img].has(slug)
 }
 
-// slugSet has slugs, and the starts of the slugs of cells with faults, up to a `_`.
+// slugSet is a set of slugs. For a cell whose outputs are unknown because of faults, it holds the common prefix of the
+// cell's slugs, which ends in `_`.
 type slugSet map[string]bool
 
+// with adds the slugs of cells to s and returns s. It allocates the set if s is nil.
 func (s slugSet) with(cells ...*Cell) slugSet {
 	if s == nil {
 		s = slugSet{}
@@ -124,6 +128,7 @@ func (s slugSet) with(cells ...*Cell) slugSet {
 	return s
 }
 
+// has reports whether slug is in s, or starts with one of the prefixes in s.
 func (s slugSet) has(slug string) bool {
 	for i := range len(slug) {
 		if slug[i] == '_' && s[slug[:i+1]] {
@@ -133,16 +138,17 @@ func (s slugSet) has(slug string) bool {
 	return s[slug]
 }
 
-// has reports whether the cell has a slug, or may have it: the formats of a cell with faults are not known.
-func (c *Cell) has(slug string) bool {
+// mayHaveSlug reports whether an output of the cell has slug. If the outputs are unknown because of faults, it compares
+// only the image name and the axis values.
+func (c *Cell) mayHaveSlug(slug string) bool {
 	if len(c.Outputs) == 0 {
 		return strings.HasPrefix(slug, c.name()+"_")
 	}
 	return slices.ContainsFunc(c.Outputs, func(o Output) bool { return o.Slug == slug })
 }
 
-// Restrict keeps only the cells of some images. s is the selection of the plan. If it has only cells of other images,
-// that is an empty selection.
+// Restrict keeps only the cells of the named images. If that leaves a partial plan empty, it reports that s, the
+// selection of the plan, matches no cell.
 func (plan *Plan) Restrict(images []string, s Selection) {
 	plan.Cells = slices.DeleteFunc(plan.Cells, func(c *Cell) bool { return !slices.Contains(images, c.Image.Name) })
 	if len(plan.Cells) == 0 && plan.Partial && plan.w.report.Errors() == 0 {
@@ -152,25 +158,25 @@ func (plan *Plan) Restrict(images []string, s Selection) {
 
 // Keep keeps only the wanted slugs, and the cells that have one. The plan may become empty.
 func (plan *Plan) Keep(wanted func(slug string) bool) {
-	plan.cut = true
+	plan.narrowed = true
 	plan.Cells = slices.DeleteFunc(plan.Cells, func(c *Cell) bool {
 		c.Outputs = slices.DeleteFunc(c.Outputs, func(o Output) bool { return !wanted(o.Slug) })
 		return len(c.Outputs) == 0
 	})
 }
 
-// ShardOf returns where the k-th of n parts of a list starts and ends, for 1 <= k <= n. The sizes differ by at most
-// one. With more parts than things, the last parts are empty.
-func ShardOf(things, k, n int) (from, to int) {
-	size, larger := things/n, things%n
+// ShardOf splits a list of count items into n shards and returns the index range [from, to) of the k-th, for 1 <= k <=
+// n. The sizes differ by at most one. If n exceeds count, the last shards are empty.
+func ShardOf(count, k, n int) (from, to int) {
+	size, larger := count/n, count%n
 	return (k-1)*size + min(k-1, larger), k*size + min(k, larger)
 }
 
-// Shard keeps only the k-th of n parts of the outputs, see [ShardOf], and returns how many outputs the plan had. A part
-// has neighboring outputs, which share most of their work. A cell whose outputs are not known because of a fault counts
-// as one.
+// Shard keeps only the k-th of n shards of the outputs, see [ShardOf], and returns how many outputs the plan had. A
+// shard has neighboring outputs, which share most of their work. A cell whose outputs are unknown because of a fault
+// counts as one output.
 func (plan *Plan) Shard(k, n int) int {
-	plan.sharded, plan.cut = true, true
+	plan.sharded, plan.narrowed = true, true
 	total := 0
 	for _, c := range plan.Cells {
 		total += max(len(c.Outputs), 1)
@@ -189,12 +195,13 @@ func (plan *Plan) Shard(k, n int) int {
 	return total
 }
 
-// Images returns the images with cells in the plan, or in another shard of it.
+// Images returns the selected images whose cells were evaluated, even if none of those cells is in the plan, as may
+// happen in a shard.
 func (plan *Plan) Images() []*Image {
-	return slices.DeleteFunc(slices.Clone(plan.w.Images), func(img *Image) bool { return plan.all[img] == nil })
+	return slices.DeleteFunc(slices.Clone(plan.w.Images), func(img *Image) bool { return plan.evaluated[img] == nil })
 }
 
-// Sharded reports whether the plan is a shard.
+// Sharded reports whether [Plan.Shard] was called.
 func (plan *Plan) Sharded() bool { return plan.sharded }
 
 // withoutReporting runs f and drops its diagnostics. It returns false if there was an error.

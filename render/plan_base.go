@@ -12,7 +12,8 @@ import (
 	"tailor/matrix"
 )
 
-// ResolvedBase is what `base` names, with the slot of `base.ref` looked up. At most one field is set.
+// ResolvedBase is the base image that `base` names, with `base.ref` looked up in `baseImages`. At most one field is
+// set.
 type ResolvedBase struct {
 	// Path is a file, relative to the root of the workspace or absolute. It need not exist.
 	Path string `json:"path,omitempty"`
@@ -41,8 +42,8 @@ func (c *Cell) ResolvedBase() ResolvedBase {
 	return ResolvedBase{Cell: scalarText(c.base.Get("cell"))}
 }
 
-// Options returns the item of `outputs` for an output of the cell, with names filled in: a map of `format` and options
-// such as `cosiCompressionLevel`. It returns nil for the default output, which nobody wrote.
+// Options returns the item of `outputs` for o, with names filled in: a map of `format` and options such as
+// `cosiCompressionLevel`. It returns nil for the implicit default output.
 func (c *Cell) Options(o Output) *yamltree.Node {
 	for _, item := range c.outputs.List() {
 		if scalarText(item.Get("format")) == o.Format {
@@ -63,18 +64,18 @@ func scalarText(n *yamltree.Node) string {
 // Base returns the merged `base` with names filled in, or nil.
 func (c *Cell) Base() *yamltree.Node { return c.base }
 
-// findBase fills in the names of the base, and finds the architecture of the cell: the value of its `arch` axis, else
-// that of its base, else amd64.
-func (c *Cell) findBase() {
+// resolveBaseAndArch sets c.base to the merged `base` with names filled in, and c.Arch to the value of the `arch` axis,
+// else the architecture of the base, else amd64. It adds an error if the axis and the base disagree.
+func (c *Cell) resolveBaseAndArch() {
 	axis, hasAxis := c.Values.Value(matrix.ArchAxis)
 	banned := bannedInBase
 	if hasAxis {
 		c.Arch, banned = axis, bannedInOutputs
 	}
-	if c.base = c.sections().Get("base"); c.base.Has(yamltree.HasTemplate) {
+	if c.base = c.mergedSetup().Get("base"); c.base.Has(yamltree.HasTemplate) {
 		c.base = c.fill(c.base, "base", c.names("", banned))
 	}
-	if len(c.found) > 0 {
+	if len(c.diags) > 0 {
 		return
 	}
 	arch, at := c.baseArch()
@@ -85,24 +86,24 @@ func (c *Cell) findBase() {
 		c.fail(CodeArchMismatch, at, "the base is for `"+arch+"`, the cell for `"+axis+"`",
 			"choose a base for each architecture, such as `ref: NAME-${arch}`",
 			diag.Label{Span: c.Image.Matrix.Place(matrix.ArchAxis, axis), Text: "the value of the axis"})
-		c.found[len(c.found)-1].Labels[0].Text = "`" + arch + "`"
+		c.diags[len(c.diags)-1].Labels[0].Text = "`" + arch + "`"
 	}
 }
 
-// baseArch returns the architecture that the base names, and where.
+// baseArch returns the architecture that `base` implies and the node that implies it. arch is "" if there is none.
 func (c *Cell) baseArch() (arch string, at *yamltree.Node) {
-	ref, own, platform := c.base.Get("ref"), c.base.Get("arch"), c.base.Get("oci").Get("platform")
+	ref, explicit, platform := c.base.Get("ref"), c.base.Get("arch"), c.base.Get("oci").Get("platform")
 	switch {
 	case !ref.IsNull():
 		if arch := c.Image.w.Slot(ref.Value).Get("arch"); !arch.IsNull() {
 			return arch.Value, ref
 		}
-	case !own.IsNull() && !c.base.Get("path").IsNull():
-		if c.is(yamltree.Scalar, own, "arch") && c.isArch(own) {
-			return own.Value, own
+	case !explicit.IsNull() && !c.base.Get("path").IsNull():
+		if c.expectKind(yamltree.Scalar, explicit, "arch") && c.expectArch(explicit) {
+			return explicit.Value, explicit
 		}
 	case c.ResolvedBase().Cell != "":
-		return c.Image.w.archOf(c.ResolvedBase().Cell), c.base.Get("cell")
+		return c.Image.w.archOfSlug(c.ResolvedBase().Cell), c.base.Get("cell")
 	case !platform.IsNull() && platform.Kind == yamltree.Scalar:
 		if parts := strings.Split(platform.Value, "/"); len(parts) > 1 && matrix.ValidArch(parts[1]) {
 			return parts[1], platform
@@ -112,8 +113,9 @@ func (c *Cell) baseArch() (arch string, at *yamltree.Node) {
 	return "", nil
 }
 
-// archOf returns the architecture in a slug, or "" if it has none in its place.
-func (w *Workspace) archOf(slug string) string {
+// archOfSlug returns the architecture in slug: the value of the `arch` axis, else the component before the format. It
+// returns "" if that is no architecture, or if the image is unknown.
+func (w *Workspace) archOfSlug(slug string) string {
 	img, words := w.Image(matrix.Image(slug)), strings.Split(slug, "_")
 	if img == nil || len(words) < 3 {
 		return ""

@@ -10,7 +10,7 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// ImageFile returns the name of the image that is built from the output: that of `imageName`, else the slug, with the
+// ImageFile returns the file name of the image that is built from the output: ImageName, else the slug, followed by the
 // extension of the format.
 func (o Output) ImageFile() string { return cmp.Or(o.ImageName, o.Slug) + ic.Extension(o.Format) }
 
@@ -22,13 +22,14 @@ func (i *Image) ImageName() *yamltree.Node {
 	return nil
 }
 
-// imageName returns the `imageName` of an output without its extension, or "" if the image has no such key.
+// imageName returns the image's `imageName` for o, with names filled in and without the extension, or "" if the image
+// has no such key. It adds an error if the name is invalid.
 func (c *Cell) imageName(o Output) string {
 	n := c.Image.ImageName()
 	if n == nil {
 		return ""
 	}
-	before, extension := len(c.found), ic.Extension(o.Format)
+	before, extension := len(c.diags), ic.Extension(o.Format)
 	name := strings.TrimSuffix(c.fill(n, "imageName", c.OutputNames(o)).Value, extension)
 	cannot, help := badFileName(name + extension)
 	switch {
@@ -37,18 +38,18 @@ func (c *Cell) imageName(o Output) string {
 	case strings.Contains(name, "/"):
 		help = "remove it: `--images-dir` names the directory of the images"
 	}
-	if cannot != "" && len(c.found) == before {
+	if cannot != "" && len(c.diags) == before {
 		c.fail(CodeBadFileName, n, "the name of an image cannot "+cannot, help)
-		c.found[before].Notes = []string{"the name would be `" + name + extension + "`"}
+		c.diags[before].Notes = []string{"the name would be `" + name + extension + "`"}
 	}
 	return name
 }
 
-// checkImageNames reports images with the same name, the first two for each `imageName`. It looks at all cells of the
-// workspace, because they are built into one directory.
+// checkImageNames reports built images with the same file name, only the first pair for each `imageName`. It checks all
+// cells of the workspace, because they are built into one directory.
 func (w *Workspace) checkImageNames() {
 	if !slices.ContainsFunc(w.Images, func(img *Image) bool { return img.ImageName() != nil }) {
-		return // slugs differ
+		return // images are named after slugs, which are unique
 	}
 	first, reported := map[string]Rendering{}, map[*yamltree.Node]bool{}
 	for _, img := range w.Images {
@@ -61,13 +62,13 @@ func (w *Workspace) checkImageNames() {
 				reported[n] = true
 				w.report.Add(diag.New(CodeSameImage, n.Span,
 					"the images of `"+other.Output.Slug+"` and `"+r.Output.Slug+"` would both be `"+name+"`",
-					"add `${"+difference(other, r)+"}`, which tells them apart"))
+					"add `${"+distinguishingName(other, r)+"}`, which tells them apart"))
 			}
 		}
 	}
 }
 
-// outputsOf returns the outputs of all cells of an image that have no faults, without configs. It reports nothing.
+// outputsOf returns the outputs of all fault-free cells of img, as renderings without a config. It reports nothing.
 func (w *Workspace) outputsOf(img *Image) (all []Rendering) {
 	cells, _ := w.evaluateSilently(img)
 	for _, c := range cells {

@@ -24,47 +24,48 @@ type Layer struct {
 	Includes []directives.Include
 
 	file     *source.File
-	skip     *yamltree.Node // its `skip`, or nil
-	rank     int
-	sections []yamltree.Entry // as written
-	parts    [2]*part
+	skip     *yamltree.Node   // its `skip`, or nil
+	rank     int              // position in the merge order; layers of equal rank are unordered
+	sections []yamltree.Entry // the top-level entries that are merged, as written
+	parts    [2]*layerPart    // indexed by setupPhase and configPhase
 }
 
-// The two merges of a cell: first all sections but `config`, then `config`. The first one decides the architecture,
-// which the paths of includes in `config` may use.
+// A cell is merged in two phases: first all sections but `config`, then `config`. The first phase decides the
+// architecture, which the paths of includes in `config` may use.
 const (
-	setup = iota
-	conf
+	setupPhase = iota
+	configPhase
 )
 
-// part is what a document adds to one of the two merges.
-type part struct {
+// layerPart holds the sections of a [Layer] that are merged in one phase, with their includes resolved.
+type layerPart struct {
 	directives.Layer
 
-	// document is also the Root of the layer, unless it has unresolved includes and cannot be merged.
+	// document is a map of the sections, or nil if there are none. Root is the same node, or nil if document has
+	// unresolved includes and cannot be merged.
 	document *yamltree.Node
 	includes []directives.Include
 	faults   []diag.Diagnostic
-	// names are the names in the paths of its includes, with their values. Cells with other values need another part:
-	// variants are those that were made so far.
-	names    []matrix.Pair
-	variants []*part
-	byValues map[string][]*part // the variants, by their values of these names
+	// pathValues are the names in the paths of the includes, with the values that the part was built for. A cell with
+	// other values needs a variant of the part.
+	pathValues   []matrix.Pair
+	variants     []*layerPart            // the variants that were built so far
+	variantIndex map[string][]*layerPart // the variants, by their values for the names in pathValues
 }
 
 var (
-	// sections are the keys of a document that are merged.
-	sections = []string{"base", "outputs", "params", "rpmSources", "extraDependencies", "config"}
-	// includable are the sections that may have an `$include`.
-	includable = []string{"config", "base", "outputs"}
-	// kinds are the kinds of values that the sections must have.
-	kinds = map[string]yamltree.Kind{
+	// sectionNames are the top-level keys of a document that are merged.
+	sectionNames = []string{"base", "outputs", "params", "rpmSources", "extraDependencies", "config"}
+	// includableSections are the sections that may have an `$include`.
+	includableSections = []string{"config", "base", "outputs"}
+	// sectionKinds maps each section to the kind of node that it must be.
+	sectionKinds = map[string]yamltree.Kind{
 		"config": yamltree.Map, "base": yamltree.Map, "params": yamltree.Map,
 		"outputs": yamltree.List, "rpmSources": yamltree.List, "extraDependencies": yamltree.List,
 	}
-	fragmentKeys = keys{
+	fragmentKeys = keySpec{
 		where: "a fragment",
-		names: slices.Concat([]string{"skip"}, sections, []string{"signing"}),
+		names: slices.Concat([]string{"skip"}, sectionNames, []string{"signing"}),
 		moved: map[string]string{
 			"name": "image.yaml", "matrix": "image.yaml", "selectors": "image.yaml", "features": "image.yaml",
 			"operation": "image.yaml", "checks": "image.yaml", "imageName": "image.yaml", "baseImages": "tailor.yaml",
@@ -73,52 +74,55 @@ var (
 	}
 )
 
-// File is the source of the layer.
+// File returns the source file of the layer.
 func (l *Layer) File() *source.File { return l.file }
 
-// Config is what the layer says about `config`, with included files in place; nil for nothing.
-func (l *Layer) Config() *yamltree.Node { return l.parts[conf].Root.Get("config") }
+// Config returns the `config` section of the layer with its includes resolved, or nil if it has none or an include is
+// still unresolved.
+func (l *Layer) Config() *yamltree.Node { return l.parts[configPhase].Root.Get("config") }
 
-// loadLayers reads all fragments of an image and prepares their documents, once.
+// loadLayers reads the fragments of img, builds its layers and reports their faults. It does nothing if they are
+// already loaded.
 func (w *Workspace) loadLayers(img *Image) {
 	if img.layers != nil {
 		return
 	}
-	img.includer = &directives.Includer{Load: img.include}
+	img.includer = &directives.Includer{Load: img.loadInclude}
 	var f faults
 	before := w.report.Errors()
 	if w.params != nil {
-		img.shared = f.sharedParams(w.params, img)
+		img.sharedParams = f.sharedParams(w.params, img)
 	}
 	img.addLayer(&Layer{Path: path.Base(img.Path), Reason: "base", file: img.file}, img.node, &f)
 	for i, fragment := range img.Fragments {
-		root, file, _ := w.load(path.Join(img.Dir, fragment.Path))
+		root, file, _ := w.loadYAML(path.Join(img.Dir, fragment.Path))
 		l := &Layer{Path: fragment.Path, Reason: fragment.Reason(), Fragment: fragment, file: file, skip: root.Get("skip")}
 		l.rank = img.layers[i].rank
 		if i == 0 || !fragments.SameRank(img.Fragments[i-1], fragment) {
 			l.rank++
 		}
-		f.check(root, l.Path, fragmentKeys)
-		f.flag(root, "skip")
+		f.checkKeys(root, l.Path, fragmentKeys)
+		f.getBool(root, "skip")
 		img.addLayer(l, root, &f)
 	}
-	w.report.Add(f.found...)
+	w.report.Add(f.diags...)
 	img.badLayers = w.report.Errors() > before
 }
 
 // sharedParams makes a layer from the params of tailor.yaml. They are defaults, so an image can override them.
 func (f *faults) sharedParams(n *yamltree.Node, img *Image) *directives.Layer {
 	f.add(directives.Check(n, false)...)
-	f.section("params", n, img)
-	return &directives.Layer{Root: nested(n, "params", directives.KeyDefault), Reason: "all images"}
+	f.checkSection("params", n, img)
+	return &directives.Layer{Root: nestUnder(n, "params", directives.KeyDefault), Reason: "all images"}
 }
 
-// sectionsOf returns the entries of a document that are merged.
+// sectionsOf returns the non-null entries of root that are merged. It adds an error to f for a `config` in an image
+// with `operation: convert`.
 func (img *Image) sectionsOf(root *yamltree.Node, f *faults) (out []yamltree.Entry) {
 	for _, name := range root.Keys() {
 		e := root.Entries[root.Index(name)]
 		switch {
-		case !slices.Contains(sections, name) || e.Value.IsNull():
+		case !slices.Contains(sectionNames, name) || e.Value.IsNull():
 		case name == "config" && img.Converts():
 			f.failAt(CodeConvertConfig, e.Key.Span, "`"+img.Name+"` has `operation: convert` and a `config`",
 				"remove `config`, which a conversion does not read, or remove `operation: convert`")
@@ -129,42 +133,44 @@ func (img *Image) sectionsOf(root *yamltree.Node, f *faults) (out []yamltree.Ent
 	return out
 }
 
-// addLayer prepares the sections of a document.
+// addLayer builds the parts of l from the document root, adds their faults to f, and appends l to the layers of the
+// image.
 func (img *Image) addLayer(l *Layer, root *yamltree.Node, f *faults) {
 	l.sections = img.sectionsOf(root, f)
-	for which := range l.parts {
-		p := img.part(l, which, nil)
-		l.parts[which], l.Includes = p, append(l.Includes, p.includes...)
-		f.add(img.withoutSequels(p.faults)...)
+	for phase := range l.parts {
+		p := img.newPart(l, phase, nil)
+		l.parts[phase], l.Includes = p, append(l.Includes, p.includes...)
+		f.add(img.withoutFollowUpErrors(p.faults)...)
 	}
 	img.layers = append(img.layers, l)
 }
 
-// part prepares a part of a document for cells with the same values as c for the names in the paths of includes.
-// Without a cell files whose paths have names stay unresolved, and the part is only checked.
-func (img *Image) part(l *Layer, which int, c *Cell) *part {
-	p := &part{Layer: directives.Layer{Reason: l.Reason, Rank: l.rank}}
+// newPart resolves the includes in the sections of l that belong to phase, and validates those sections. c supplies the
+// values of names in include paths. If c is nil, includes with such names stay unresolved, and a part that has one is
+// only validated and cannot be merged.
+func (img *Image) newPart(l *Layer, phase int, c *Cell) *layerPart {
+	p := &layerPart{Layer: directives.Layer{Reason: l.Reason, Rank: l.rank}}
 	var entries []yamltree.Entry
 	for _, e := range l.sections {
 		name := e.Key.Name
-		if (name == "config") != (which == conf) {
+		if (name == "config") != (phase == configPhase) {
 			continue
 		}
 		doc, f := directives.Document{Root: e.Value}, faults{}
-		if slices.Contains(includable, name) {
-			doc, f.found = img.includer.Include(e.Value, img.pathNames(name, c))
+		if slices.Contains(includableSections, name) {
+			doc, f.diags = img.includer.Include(e.Value, img.pathNames(name, c))
 		}
-		f.add(directives.Check(doc.Root, which == conf)...)
-		if doc.Root != nil && !hasError(f.found) {
-			f.section(name, doc.Root, img)
+		f.add(directives.Check(doc.Root, phase == configPhase)...)
+		if doc.Root != nil && !hasError(f.diags) {
+			f.checkSection(name, doc.Root, img)
 		}
-		if doc.Root != nil && !hasError(f.found) {
+		if doc.Root != nil && !hasError(f.diags) {
 			entries = append(entries, yamltree.Entry{Key: e.Key, Value: doc.Root})
 		}
-		p.faults = append(p.faults, f.found...)
+		p.faults = append(p.faults, f.diags...)
 		p.includes = append(p.includes, doc.Includes...)
 		for _, name := range doc.Names {
-			p.names = append(p.names, matrix.Pair{Axis: name, Value: c.pathValue(name)})
+			p.pathValues = append(p.pathValues, matrix.Pair{Axis: name, Value: c.pathValue(name)})
 		}
 	}
 	if len(entries) > 0 {
@@ -176,11 +182,12 @@ func (img *Image) part(l *Layer, which int, c *Cell) *part {
 	return p
 }
 
-// section reports a section of the wrong kind, and params with the name of an axis.
-func (f *faults) section(name string, n *yamltree.Node, img *Image) {
+// checkSection adds an error if n is of the wrong kind for the section name, and for each param with the name of an
+// axis of img.
+func (f *faults) checkSection(name string, n *yamltree.Node, img *Image) {
 	body := directives.Body(n)
 	if body == n && !n.IsUnresolved() && !directives.IsUnset(n) && !directives.IsDirective(n) {
-		f.is(kinds[name], n, name)
+		f.expectKind(sectionKinds[name], n, name)
 	}
 	if name != "params" {
 		return
@@ -194,7 +201,7 @@ func (f *faults) section(name string, n *yamltree.Node, img *Image) {
 	}
 }
 
-// pathNames returns the names that the paths of includes in a section may use.
+// pathNames returns the names that the paths of includes in section may use, with their values in c unless c is nil.
 func (img *Image) pathNames(section string, c *Cell) directives.PathNames {
 	out := directives.PathNames{Known: img.Matrix.AxisNames()}
 	if c != nil {
@@ -203,7 +210,7 @@ func (img *Image) pathNames(section string, c *Cell) directives.PathNames {
 	if _, isAxis := img.Matrix.Axis(matrix.ArchAxis); !isAxis && section == "config" {
 		out.Known = append(out.Known, matrix.ArchAxis)
 	} else if !isAxis {
-		out.Banned = map[string]string{matrix.ArchAxis: archBan}
+		out.Banned = map[string]string{matrix.ArchAxis: bannedArchHelp}
 	}
 	if !slices.Contains(out.Known, "name") {
 		out.Known = append(out.Known, "name")
@@ -211,7 +218,8 @@ func (img *Image) pathNames(section string, c *Cell) directives.PathNames {
 	return out
 }
 
-// pathValue returns the value of a name in the path of an include. It is "" without a cell.
+// pathValue returns the value of `${name}` in the path of an include: an axis value, the architecture, or the image
+// name. It returns "" if c is nil.
 func (c *Cell) pathValue(name string) string {
 	if c == nil {
 		return ""
@@ -225,43 +233,45 @@ func (c *Cell) pathValue(name string) string {
 	return c.Image.Name
 }
 
-// specialize replaces the layers with names in the paths of their includes by those for the cell.
-func (c *Cell) specialize(which int) {
+// resolvePerCellIncludes replaces each layer whose include paths in phase have a `${name}` with a copy in which those
+// includes are resolved for the cell.
+func (c *Cell) resolvePerCellIncludes(phase int) {
 	for i, l := range c.Layers {
-		if len(l.parts[which].names) == 0 {
+		if len(l.parts[phase].pathValues) == 0 {
 			continue
 		}
 		copied := *l
-		copied.parts[which] = l.parts[which].in(c, l, which)
-		copied.Includes = slices.Concat(copied.parts[setup].includes, copied.parts[conf].includes)
-		c.add(copied.parts[which].faults...)
+		copied.parts[phase] = l.parts[phase].variantFor(c, l, phase)
+		copied.Includes = slices.Concat(copied.parts[setupPhase].includes, copied.parts[configPhase].includes)
+		c.add(copied.parts[phase].faults...)
 		c.Layers[i] = &copied
 	}
 }
 
-// in returns the variant of a part for a cell.
-func (p *part) in(c *Cell, l *Layer, which int) *part {
-	var room [64]byte
-	values := room[:0]
-	for _, n := range p.names {
+// variantFor returns the variant of p, the part of l for phase, whose includes are resolved for c. Variants are cached
+// by the values of the names in their include paths.
+func (p *layerPart) variantFor(c *Cell, l *Layer, phase int) *layerPart {
+	var buf [64]byte
+	values := buf[:0]
+	for _, n := range p.pathValues {
 		values = append(append(values, c.pathValue(n.Axis)...), ' ')
 	}
-	for _, v := range p.byValues[string(values)] { // the included files may use more names
-		if !slices.ContainsFunc(v.names, func(n matrix.Pair) bool { return n.Value != c.pathValue(n.Axis) }) {
+	for _, v := range p.variantIndex[string(values)] { // the included files may use more names
+		if !slices.ContainsFunc(v.pathValues, func(n matrix.Pair) bool { return n.Value != c.pathValue(n.Axis) }) {
 			return v
 		}
 	}
-	v := c.Image.part(l, which, c)
+	v := c.Image.newPart(l, phase, c)
 	v.faults = slices.DeleteFunc(v.faults, func(d diag.Diagnostic) bool {
-		if d.Severity == diag.Warning { // it is about the file, and must not stop the cell
+		if d.Severity == diag.Warning { // a warning concerns the file, and must not fail the cell
 			c.Image.w.report.Add(d)
 		}
 		return d.Severity == diag.Warning
 	})
-	if p.byValues == nil {
-		p.byValues = map[string][]*part{}
+	if p.variantIndex == nil {
+		p.variantIndex = map[string][]*layerPart{}
 	}
-	p.variants, p.byValues[string(values)] = append(p.variants, v), append(p.byValues[string(values)], v)
+	p.variants, p.variantIndex[string(values)] = append(p.variants, v), append(p.variantIndex[string(values)], v)
 	return v
 }
 
@@ -273,7 +283,8 @@ func (l *Layer) Sources(img *Image) []string {
 	return out
 }
 
-// eachInclude calls visit for includes and those in them, with the paths of their files from the root.
+// eachInclude calls visit for each of includes and, recursively, for their nested includes. name is the path of the
+// included file from the root.
 func (img *Image) eachInclude(includes []directives.Include, visit func(name string, in directives.Include)) {
 	for _, in := range includes {
 		visit(path.Join(img.Dir, in.Path), in)
@@ -282,8 +293,8 @@ func (img *Image) eachInclude(includes []directives.Include, visit func(name str
 }
 
 // allParts returns the parts of all layers, with all their variants.
-func (img *Image) allParts() []*part {
-	var out []*part
+func (img *Image) allParts() []*layerPart {
+	var out []*layerPart
 	for _, l := range img.layers {
 		for _, p := range l.parts {
 			out = append(append(out, p), p.variants...)
@@ -292,8 +303,8 @@ func (img *Image) allParts() []*part {
 	return out
 }
 
-// Included returns the files that an image includes in any cell so far, as paths from the root. texts are those of
-// `$text`; a config may name them too.
+// Included returns the files that the image includes in the cells evaluated so far, as sorted paths from the root.
+// texts are the files of `$text`, which a config may also name as assets; documents are the others.
 func (img *Image) Included() (documents, texts []string) {
 	for _, p := range img.allParts() {
 		img.eachInclude(p.includes, func(name string, in directives.Include) {

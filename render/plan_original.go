@@ -11,10 +11,10 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// warnOfTies warns of the cells whose data differs from that of the original tailor. It merges fragments of equal rank
-// by name, and this tailor in the order of the matrix.
-func (plan *Plan) warnOfTies() {
-	if !plan.w.original {
+// warnOfOriginalOrder warns about cells whose merged data differs from what the original tailor produces. The original
+// merges fragments of equal rank by name, and this tailor in the order of the matrix.
+func (plan *Plan) warnOfOriginalOrder() {
+	if !plan.w.forOriginal {
 		return
 	}
 	var img *Image
@@ -24,17 +24,18 @@ func (plan *Plan) warnOfTies() {
 			continue
 		}
 		if c.Image != img {
-			img, mergers = c.Image, [2]*directives.Merger{setup: directives.New(nil), conf: c.Image.Merger()}
+			img, mergers = c.Image, [2]*directives.Merger{setupPhase: directives.New(nil), configPhase: c.Image.Merger()}
 		}
-		for which, m := range mergers {
-			if first, second := c.tie(m, which); first != nil {
-				plan.w.report.AddIn(c.name(), tieWarning(first, second))
+		for phase, m := range mergers {
+			if first, second := c.orderSensitiveLayers(m, phase); first != nil {
+				plan.w.report.AddIn(c.name(), originalOrderWarning(first, second))
 			}
 		}
 	}
 }
 
-// originalOrder compares two layers as the original does. It has no order for paths that it cannot read.
+// originalOrder compares two layers by the merge order of the original tailor: by rank, then by axis values. If a path
+// has `,` or `!`, which the original cannot parse, it compares the ranks only.
 func originalOrder(a, b *Layer) int {
 	if a.rank != b.rank || a.Fragment == nil || strings.ContainsAny(a.Path+b.Path, ",!") {
 		return cmp.Compare(a.rank, b.rank)
@@ -42,12 +43,12 @@ func originalOrder(a, b *Layer) int {
 	return slices.Compare(a.Fragment.When[0].Values, b.Fragment.When[0].Values)
 }
 
-// tie returns two layers, in our order, because of which one of the two merges gives other data in the original's
-// order. They are nil if the data is the same.
-func (c *Cell) tie(m *directives.Merger, which int) (first, second *Layer) {
-	ours, _ := m.Merge(c.layers(which))
+// orderSensitiveLayers returns two layers, in this tailor's order, that the original tailor merges in the opposite
+// order, with a different result in phase. It returns nil, nil if both orders give the same data.
+func (c *Cell) orderSensitiveLayers(m *directives.Merger, phase int) (first, second *Layer) {
+	ours, _ := m.Merge(c.phaseLayers(phase))
 	differs := func(layers []*Layer) bool {
-		theirs, found := m.Merge((&Cell{Image: c.Image, Layers: layers}).layers(which))
+		theirs, found := m.Merge((&Cell{Image: c.Image, Layers: layers}).phaseLayers(phase))
 		return len(found) == 0 && !yamltree.Equal(ours, theirs)
 	}
 	if !differs(slices.SortedStableFunc(slices.Values(c.Layers), originalOrder)) {
@@ -64,7 +65,7 @@ func (c *Cell) tie(m *directives.Merger, which int) (first, second *Layer) {
 	return nil, nil
 }
 
-func tieWarning(first, second *Layer) diag.Diagnostic {
+func originalOrderWarning(first, second *Layer) diag.Diagnostic {
 	label := func(l *Layer, text string) diag.Label {
 		return diag.Label{Span: source.NewPath(l.file.Path).Whole(), Text: text}
 	}
@@ -77,9 +78,9 @@ func tieWarning(first, second *Layer) diag.Diagnostic {
 	}
 }
 
-// withoutNames returns `outputs` without each `name` that has `${format}` or `${slug}`. The name is a setting for the
-// builds of the original tailor, and these two have no value while the outputs are read.
-func withoutNames(outputs *yamltree.Node) *yamltree.Node {
+// withoutLateOutputNames returns the list outputs without the `name` keys that use `${format}` or `${slug}`, which have
+// no value yet while the outputs are read. `name` is a setting for the builds of the original tailor.
+func withoutLateOutputNames(outputs *yamltree.Node) *yamltree.Node {
 	isLate := func(name string) bool { return name == "format" || name == "slug" }
 	for i, item := range outputs.Items {
 		if at := item.Index("name"); at >= 0 && slices.ContainsFunc(directives.UsedNames(item.Entries[at].Value), isLate) {

@@ -14,7 +14,7 @@ import (
 	"tailor/matrix"
 )
 
-// overrideReason is the reason of the layers of `--set`.
+// overrideReason is the Reason of the layers that `--set` adds.
 const overrideReason = "--set"
 
 // override is one `--set NAME=VALUE`. In each cell that has the param, it is a last layer with
@@ -47,11 +47,12 @@ func parseOverrides(args []Arg) (overrides []*override, found []diag.Diagnostic)
 	return overrides, found
 }
 
+// newOverride builds the layers for arg, which is `name=text`.
 func newOverride(arg Arg, name, text string) *override {
 	o := &override{arg: arg, name: Arg{Value: name, Span: arg.Part(0, len(name))}}
 	at := arg.Part(len(name)+1, len(arg.Value))
 	layer := func(value *yamltree.Node) *directives.Layer {
-		return &directives.Layer{Root: nested(value, "params", name, directives.KeySet), Reason: overrideReason}
+		return &directives.Layer{Root: nestUnder(value, "params", name, directives.KeySet), Reason: overrideReason}
 	}
 	style := yamltree.Plain
 	if text == directives.KeyUnset {
@@ -66,15 +67,16 @@ func newOverride(arg Arg, name, text string) *override {
 	return o
 }
 
-// nested returns a value inside maps with one key each, the outermost key first.
-func nested(n *yamltree.Node, keys ...string) *yamltree.Node {
+// nestUnder wraps n in one map for each of keys: nestUnder(n, "a", "b") is `{ a: { b: n } }`.
+func nestUnder(n *yamltree.Node, keys ...string) *yamltree.Node {
 	for _, name := range slices.Backward(keys) {
 		n = yamltree.NewMap([]yamltree.Entry{{Key: &yamltree.Key{Name: name, Span: n.Span}, Value: n}}, n.Span)
 	}
 	return n
 }
 
-// applyOverrides merges the sections of the cell again, with the overrides of the params that it has.
+// applyOverrides adds a layer for each `--set` of a param that the cell declares, and runs the setup phase again. It
+// adds an error if such a param has `$force`.
 func (c *Cell) applyOverrides(m *directives.Merger) {
 	declared := c.setup.Get("params")
 	for _, o := range c.Image.w.overrides {
@@ -89,7 +91,7 @@ func (c *Cell) applyOverrides(m *directives.Merger) {
 	if c.overrides == nil {
 		return
 	}
-	c.setup = c.merge(m, setup)
+	c.setup = c.merge(m, setupPhase)
 	for _, o := range c.Image.w.overrides {
 		if n := c.setup.Get("params").Get(o.name.Value); n != nil && !n.Span.IsCommandLine() {
 			d := diag.New(CodeOverride, o.name.Span, "the param `"+o.name.Value+"` has `$force`, so it cannot be overridden",
@@ -106,7 +108,7 @@ func isStringParam(params *yamltree.Node, name string) bool {
 	n := params.Get(name)
 	for range params.Entries { // a cycle is reported elsewhere
 		used := directives.UsedNames(n)
-		if len(used) != 1 || n.Style != yamltree.Plain || n.Value != template.Of(used[0]) || params.Get(used[0]) == nil {
+		if len(used) != 1 || n.Style != yamltree.Plain || n.Value != template.Ref(used[0]) || params.Get(used[0]) == nil {
 			break
 		}
 		n = params.Get(used[0])
@@ -138,6 +140,7 @@ func (w *Workspace) checkOverrides(report *diag.Report) {
 	}
 }
 
+// unknownParam returns the error for a `--set` whose name is not a declared param.
 func (w *Workspace) unknownParam(o *override) diag.Diagnostic {
 	name := o.name.Value
 	hasAxis := func(img *Image) bool { return slices.Contains(img.Matrix.AxisNames(), name) }

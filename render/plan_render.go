@@ -33,16 +33,17 @@ func (plan *Plan) Render() []Rendering {
 	return out
 }
 
-// Conversions returns the cells of the last Render with `operation: convert`. They have a base and no config.
+// Conversions returns the outputs of images with `operation: convert` from the last [Plan.Render] or [Plan.Stream].
+// They have a base and no config.
 func (plan *Plan) Conversions() []Rendering { return plan.conversions }
 
 // Count returns the number of configs in the plan.
 func (plan *Plan) Count() int {
-	return plan.starts()[len(plan.Cells)]
+	return plan.configOffsets()[len(plan.Cells)]
 }
 
-// starts returns the index of the first config of each cell, and at the end the number of all.
-func (plan *Plan) starts() []int {
+// configOffsets returns the index of the first config of each cell, followed by the total number of configs.
+func (plan *Plan) configOffsets() []int {
 	out := make([]int, 1+len(plan.Cells))
 	for i, c := range plan.Cells {
 		out[i+1] = out[i]
@@ -56,46 +57,47 @@ func (plan *Plan) starts() []int {
 // Merger makes a Merger for the configs of the image.
 func (i *Image) Merger() *directives.Merger { return directives.New(i.policies) }
 
-// renderer has what one cell of an image leaves for the next.
+// renderer holds the caches that consecutive cells of one image share. It is not safe for concurrent use.
 type renderer struct {
 	*directives.Merger
 
-	of    *Image
-	names *directives.Names
+	image     *Image
+	prevNames *directives.Names // of the previous output, whose filled values the next one reuses
 }
 
-func (i *Image) renderer() *renderer { return &renderer{Merger: i.Merger(), of: i} }
+func (i *Image) newRenderer() *renderer { return &renderer{Merger: i.Merger(), image: i} }
 
-// render makes the renderings of a cell. It returns nil if its layers have faults, which are reported already.
+// render merges and checks the config of the cell, and returns a rendering for each output. It adds new faults to the
+// cell. It returns nil if the cell is not mergeable or the config is too large.
 func (c *Cell) render(m *renderer) []Rendering {
 	if !c.mergeable {
 		return nil
 	}
-	merged := c.merge(m.Merger, conf)
+	merged := c.merge(m.Merger, configPhase)
 	c.checkKind(merged, "config")
 	if merged.Bytes() > yamltree.MaxBytes {
-		c.add(yamltree.TooLong(c.home(), ""))
+		c.add(yamltree.TooLong(c.configSpan(), ""))
 		return nil
 	}
-	canCheck := len(c.found) == 0 && !c.Image.Converts()
+	canCheck := len(c.diags) == 0 && !c.Image.Converts()
 	out := make([]Rendering, len(c.Outputs))
 	for i, o := range c.Outputs {
-		before := len(c.found)
-		out[i] = c.output(o, merged.Get("config"), m)
+		before := len(c.diags)
+		out[i] = c.renderOutput(o, merged.Get("config"), m)
 		isNew := i == 0 || out[i-1].Config != out[i].Config
-		if canCheck && len(c.found) == before && isNew {
-			c.check(out[i])
+		if canCheck && len(c.diags) == before && isNew {
+			c.runChecks(out[i])
 		}
 	}
 	return out
 }
 
-// output makes the rendering of one output.
-func (c *Cell) output(o Output, config *yamltree.Node, m *renderer) Rendering {
+// renderOutput returns the rendering of o: the merged config and the other sections, with their names filled in.
+func (c *Cell) renderOutput(o Output, config *yamltree.Node, m *renderer) Rendering {
 	names := c.names(o.Slug, nil)
-	names.Follow(m.names)
-	m.names = names
-	sections := c.sections()
+	names.Follow(m.prevNames)
+	m.prevNames = names
+	sections := c.mergedSetup()
 	fill := func(name string) *yamltree.Node { return c.fill(sections.Get(name), name, names) }
 	c.add(names.CheckParams()...)
 	config = c.fill(config, "config", names)

@@ -12,27 +12,27 @@ import (
 // maxErrors is the number of errors after which no more cells are rendered. An error counts once in each of its cells.
 const maxErrors = 100_000
 
-// Stream renders the configs of the plan and calls visit for each, with its index. Several workers, numbered from 0,
-// call visit at once. Faults go to the report of the workspace in the order of the plan; after an error, do not use
-// what was visited. Images with `operation: convert` have no configs, see [Plan.Conversions].
+// Stream renders the configs of the plan and calls visit for each, with its index at. Several workers, numbered from 0,
+// call visit concurrently. Faults go to the report of the workspace in the order of the plan; after an error, do not
+// use the visited configs. Images with `operation: convert` have no configs, see [Plan.Conversions].
 func (plan *Plan) Stream(visit func(worker, at int, r Rendering)) {
 	plan.w.loadSchemas(plan.Images(), plan.w.report)
-	plan.warnOfTies()
+	plan.warnOfOriginalOrder()
 	s := &stream{
-		Plan: plan, visit: visit, first: plan.starts(), renderers: make([]renderer, runtime.GOMAXPROCS(0)),
-		done: make([]bool, len(plan.Cells)), converted: make([][]Rendering, len(plan.Cells)),
+		Plan: plan, visit: visit, offsets: plan.configOffsets(), renderers: make([]renderer, runtime.GOMAXPROCS(0)),
+		rendered: make([]bool, len(plan.Cells)), converted: make([][]Rendering, len(plan.Cells)),
 	}
 	var errors atomic.Int64
-	plan.w.each("rendering", len(plan.Cells), func(worker, i int) {
+	plan.w.parallelEach("rendering", len(plan.Cells), func(worker, i int) {
 		if errors.Load() > maxErrors {
 			return
 		}
-		s.render(worker, i)
-		if len(plan.Cells[i].found) > 0 {
-			errors.Add(countErrors(plan.Cells[i].found))
+		s.renderCell(worker, i)
+		if len(plan.Cells[i].diags) > 0 {
+			errors.Add(countErrors(plan.Cells[i].diags))
 		}
 	})
-	s.report()
+	s.reportFaults()
 	plan.conversions = slices.Concat(s.converted...)
 }
 
@@ -42,20 +42,21 @@ type stream struct {
 
 	visit     func(worker, at int, r Rendering)
 	renderers []renderer // by worker
-	// By cell:
-	first     []int // the index of its first config
-	done      []bool
+	// Indexed like Cells:
+	offsets   []int // the index of its first config
+	rendered  []bool
 	converted [][]Rendering
 }
 
-func (s *stream) render(worker, i int) {
+// renderCell renders s.Cells[i] with the renderer of worker, and calls Inspect and visit for each of its configs.
+func (s *stream) renderCell(worker, i int) {
 	c, m := s.Cells[i], &s.renderers[worker]
-	if m.of != c.Image {
-		*m = *c.Image.renderer()
+	if m.image != c.Image {
+		*m = *c.Image.newRenderer()
 		m.Observe = s.Observe
 	}
 	renderings := c.render(m)
-	s.done[i] = true
+	s.rendered[i] = true
 	if c.Image.Converts() {
 		s.converted[i] = renderings
 		return
@@ -64,30 +65,30 @@ func (s *stream) render(worker, i int) {
 		if s.Inspect != nil {
 			s.Inspect(r)
 		}
-		s.visit(worker, s.first[i]+j, r)
+		s.visit(worker, s.offsets[i]+j, r)
 	}
 	if s.Lean && c.setup != nil {
-		c.setup, c.forgot = nil, true
+		c.setup, c.setupDropped = nil, true
 	}
 }
 
-// report reports the faults of the first cells, up to maxErrors. It renders those of them that the workers left out, so
-// that each run stops at the same cell.
-func (s *stream) report() {
+// reportFaults reports the faults of the cells in plan order, until there are more than maxErrors errors. It renders
+// any of those cells that the workers skipped, so that every run stops at the same cell.
+func (s *stream) reportFaults() {
 	var errors int64
 	for i, c := range s.Cells {
 		if errors <= maxErrors {
-			if !s.done[i] && s.w.Context().Err() == nil {
-				s.render(0, i)
+			if !s.rendered[i] && s.w.Context().Err() == nil {
+				s.renderCell(0, i)
 			}
-			s.w.report.AddIn(c.name(), c.found...)
-			if errors += countErrors(c.found); errors > maxErrors && i+1 < len(s.Cells) {
+			s.w.report.AddIn(c.name(), c.diags...)
+			if errors += countErrors(c.diags); errors > maxErrors && i+1 < len(s.Cells) {
 				s.w.report.Add(diag.New(CodeTooManyErrors, source.Span{},
 					"stopped after 100,000 errors, with "+diag.Count(len(s.Cells)-i-1, "cell")+" left",
 					"fix the errors of the first cells, then run again"))
 			}
 		}
-		c.found = nil
+		c.diags = nil
 	}
 }
 

@@ -11,7 +11,7 @@ import (
 	"tailor/matrix"
 )
 
-// Arg is a word on the command line or in a file, with its place.
+// Arg is a string from the command line or from a file, with its source position.
 type Arg = source.Word
 
 // Selection says which cells a command works on. The zero Selection has all cells.
@@ -24,8 +24,8 @@ type Selection struct {
 	Select []Arg
 	// Partial is true if the caller will remove cells with [Plan.Keep].
 	Partial bool
-	// Faults gets the errors of the selection itself, if it is not nil. That is for a selection in several workspaces:
-	// not each of them must have all names.
+	// Faults, if not nil, receives the errors of the selection itself in place of the workspace's report. Use it to
+	// apply one selection to several workspaces, where a name need not exist in each of them.
 	Faults *diag.Report
 }
 
@@ -36,30 +36,32 @@ func (s Selection) args() []Arg { return slices.Concat(s.Names, s.Slugs, s.Selec
 
 // picker applies a Selection to the images of a workspace.
 type picker struct {
-	names   map[string]bool // selected images and slugs; nil for all
-	slugs   map[string]bool // of --cell; nil for all
-	pins    matrix.Selector // of --select
-	args    []Arg           // the arguments that are slugs
-	unknown map[string]bool // slugs that no cell has so far
-	report  *diag.Report    // for the errors of the selection itself
+	names     map[string]bool // the images and slugs of Selection.Names; nil for all
+	slugs     map[string]bool // the slugs of --cell; nil for all
+	selector  matrix.Selector // the axis values of --select
+	slugArgs  []Arg           // the arguments that name an output, resolved to slugs
+	unmatched map[string]bool // the slugs of slugArgs that no cell has matched so far
+	report    *diag.Report    // for the errors of the selection itself
 
-	byStem           map[string][]string // the slugs of args, by their image and values
-	ofNames, ofSlugs map[string]bool     // the images that names and slugs mention
+	byStem                 map[string][]string // the slugs of slugArgs, by their [matrix.Stem]
+	nameImages, slugImages map[string]bool     // the images that names and slugs mention
 }
 
-// picker checks the names in a selection. Slugs are checked later, when the cells are known.
-func (w *Workspace) picker(s Selection) *picker {
-	p := &picker{unknown: map[string]bool{}, report: cmp.Or(s.Faults, w.report)}
-	p.names, p.slugs = w.named(s.Names, true, p), w.named(s.Slugs, false, p)
-	p.ofNames, p.ofSlugs, p.byStem = imagesOf(p.names), imagesOf(p.slugs), map[string][]string{}
-	for _, arg := range p.args {
+// newPicker returns the picker for s, and reports unknown names and invalid `--select` arguments. Slugs are checked
+// later, when the cells are known.
+func (w *Workspace) newPicker(s Selection) *picker {
+	p := &picker{unmatched: map[string]bool{}, report: cmp.Or(s.Faults, w.report)}
+	p.names, p.slugs = w.resolveNames(s.Names, true, p), w.resolveNames(s.Slugs, false, p)
+	p.nameImages, p.slugImages, p.byStem = imagesOf(p.names), imagesOf(p.slugs), map[string][]string{}
+	for _, arg := range p.slugArgs {
 		stem := matrix.Stem(matrix.Image(arg.Value), w.Image(matrix.Image(arg.Value)).valuesOf(arg.Value))
 		p.byStem[stem] = append(p.byStem[stem], arg.Value)
 	}
-	w.checkPins(s.Select, p)
+	w.parseSelect(s.Select, p)
 	return p
 }
 
+// imagesOf returns the names of the images that a set of image names and slugs refers to.
 func imagesOf(names map[string]bool) map[string]bool {
 	images := map[string]bool{}
 	for name := range names {
@@ -68,23 +70,24 @@ func imagesOf(names map[string]bool) map[string]bool {
 	return images
 }
 
-// named returns the slugs among some arguments, and the images if they may be images.
-func (w *Workspace) named(args []Arg, images bool, p *picker) map[string]bool {
+// resolveNames returns the set of slugs, and of image names if allowImages is true, that args refer to, or nil if args
+// is empty. It records the slugs in p, and reports the other arguments to p.report.
+func (w *Workspace) resolveNames(args []Arg, allowImages bool, p *picker) map[string]bool {
 	if len(args) == 0 {
 		return nil
 	}
 	found := map[string]bool{}
 	for _, arg := range args {
 		switch {
-		case images && w.Image(arg.Value) != nil:
+		case allowImages && w.Image(arg.Value) != nil:
 			found[arg.Value] = true
 		case strings.ContainsAny(arg.Value, "*?"):
 			p.report.Add(diag.New(CodeUnknownName, arg.Span, "unknown image or cell `"+arg.Value+"`",
 				"tailor has no patterns for names: pick cells with `--select AXIS=VALUE`; `tailor matrix` lists the values"))
 		case w.Slug(arg.Value) != "":
 			arg.Value = w.Slug(arg.Value)
-			found[arg.Value], p.unknown[arg.Value] = true, true
-			p.args = append(p.args, arg)
+			found[arg.Value], p.unmatched[arg.Value] = true, true
+			p.slugArgs = append(p.slugArgs, arg)
 		case !w.unreadable: // else it may be the name of an image that could not be read
 			p.report.Add(w.unknownName(arg))
 		}
@@ -92,9 +95,10 @@ func (w *Workspace) named(args []Arg, images bool, p *picker) map[string]bool {
 	return found
 }
 
-// unknownName makes the error about a word that is not the slug of an image.
+// unknownName returns the error for an argument that resolves to no selectable image or slug, with a guess at what was
+// meant.
 func (w *Workspace) unknownName(arg Arg) diag.Diagnostic {
-	names := w.names()
+	names := w.imageNames()
 	if slices.Contains(names, arg.Value) {
 		return diag.New(CodeUnknownName, arg.Span, "`"+arg.Value+"` is an image, not a cell",
 			"write `"+arg.Value+"` without `--cell` to take all its cells")
@@ -130,13 +134,14 @@ func (w *Workspace) unknownName(arg Arg) diag.Diagnostic {
 	return diag.New(CodeUnknownName, arg.Span, "unknown image or cell `"+arg.Value+"`", help)
 }
 
-// checkPins reads --select and checks it against the images that may have selected cells.
-func (w *Workspace) checkPins(args []Arg, p *picker) {
+// parseSelect parses args, the arguments of `--select`, into p.selector, and checks them against the images that may
+// have selected cells.
+func (w *Workspace) parseSelect(args []Arg, p *picker) {
 	pins, faults := matrix.ParseSelect(args)
-	p.pins = pins
+	p.selector = pins
 	var matrices []matrix.Matrix
 	for _, img := range w.Images {
-		if p.wants(img) || p.slugs != nil && len(p.slugs) == 0 { // an unknown --cell is an error already
+		if p.mayPickFrom(img) || p.slugs != nil && len(p.slugs) == 0 { // an unknown --cell is an error already
 			matrices = append(matrices, img.Matrix)
 		}
 	}
@@ -151,24 +156,24 @@ func (w *Workspace) checkPins(args []Arg, p *picker) {
 	}
 }
 
-// wants reports whether an image may have selected cells.
-func (p *picker) wants(img *Image) bool {
-	byName, bySlug := p.ofNames[img.Name], p.ofSlugs[img.Name]
+// mayPickFrom reports whether an image may have selected cells.
+func (p *picker) mayPickFrom(img *Image) bool {
+	byName, bySlug := p.nameImages[img.Name], p.slugImages[img.Name]
 	return (byName || bySlug || !img.Skip) && (byName || p.names == nil) && (bySlug || p.slugs == nil)
 }
 
-// candidates returns the cells of an image that may be selected, as far as their values tell.
+// candidates returns the cells of img that may be selected, judging by their axis values alone.
 func (p *picker) candidates(img *Image) []matrix.Cell {
 	bySlug := p.slugs != nil || p.names != nil && !p.names[img.Name]
-	if !bySlug && len(p.pins) == 0 {
-		return img.expand()
+	if !bySlug && len(p.selector) == 0 {
+		return img.expandCells()
 	}
-	pins := p.pins
-	if _, ok := img.Matrix.Axis(matrix.ArchAxis); !ok { // the base decides
+	pins := p.selector
+	if _, ok := img.Matrix.Axis(matrix.ArchAxis); !ok { // the architecture is unknown until the base is merged
 		pins = slices.DeleteFunc(slices.Clone(pins), func(a matrix.Axis) bool { return a.Name == matrix.ArchAxis })
 	}
 	var out []matrix.Cell
-	for _, c := range img.expand() {
+	for _, c := range img.expandCells() {
 		if !bySlug && pins.Match(c, "") || len(p.byStem) > 0 && p.byStem[matrix.Stem(img.Name, c)] != nil {
 			out = append(out, c)
 		}
@@ -183,7 +188,7 @@ func (p *picker) pick(c *Cell) bool {
 	if len(c.Outputs) == 0 {
 		outputs = []Output{{}}
 		for _, slug := range p.byStem[c.name()] {
-			if c.has(slug) {
+			if c.mayHaveSlug(slug) {
 				outputs = append(outputs, Output{Slug: slug})
 			}
 		}
@@ -192,24 +197,24 @@ func (p *picker) pick(c *Cell) bool {
 	outputs = slices.DeleteFunc(outputs, func(o Output) bool {
 		byName, bySlug := p.names[o.Slug], p.slugs[o.Slug]
 		named = named || byName || bySlug
-		delete(p.unknown, o.Slug)
+		delete(p.unmatched, o.Slug)
 		return p.names != nil && !p.names[c.Image.Name] && !byName || p.slugs != nil && !bySlug
 	})
 	if len(c.Outputs) > 0 {
 		c.Outputs = outputs
 	}
-	return len(outputs) > 0 && p.pins.Match(c.Values, c.Arch) && (named || !p.skips(c))
+	return len(outputs) > 0 && p.selector.Match(c.Values, c.Arch) && (named || !p.skips(c))
 }
 
-// skips reports whether `skip` drops a cell. The last fragment with a `skip` decides, unless --select names one of its
-// values.
+// skips reports whether `skip` drops c. The last fragment with a `skip` decides, but it drops nothing if `--select`
+// names one of the axis values in that fragment's path.
 func (p *picker) skips(c *Cell) bool {
 	for _, l := range slices.Backward(c.Layers) {
 		if l.skip.IsNull() {
 			continue
 		}
 		for _, axis := range l.Fragment.When {
-			if slices.ContainsFunc(axis.Values, func(v string) bool { return p.pins.Has(axis.Name, v) }) {
+			if slices.ContainsFunc(axis.Values, func(v string) bool { return p.selector.Has(axis.Name, v) }) {
 				return false
 			}
 		}
@@ -218,12 +223,12 @@ func (p *picker) skips(c *Cell) bool {
 	return false
 }
 
-// unknownSlugs reports slugs that no cell has. It does not report slugs that the rest of the selection excludes.
-func (w *Workspace) unknownSlugs(p *picker) {
+// reportUnknownSlugs reports slugs that no cell has. It does not report slugs that the rest of the selection excludes.
+func (w *Workspace) reportUnknownSlugs(p *picker) {
 	slugs, known := map[*Image][]string{}, map[string]bool{}
-	for _, arg := range p.args {
+	for _, arg := range p.slugArgs {
 		img := w.ImageOf(arg.Value)
-		if !p.unknown[arg.Value] || img.broken {
+		if !p.unmatched[arg.Value] || img.broken {
 			continue
 		}
 		if slugs[img] == nil {

@@ -12,9 +12,9 @@ import (
 	"tailor/matrix"
 )
 
-// Slug returns the slug that a word stands for: the word itself, or that of the config with this file name. The name
-// may have directories before it, and may lack its extension. Slug returns "" for other words, and for a name that
-// several configs have. It does not check that a word in the form of a slug has a cell.
+// Slug resolves word, a slug or the file name of a config, to a slug. A file name may have directories before it, and
+// may lack its extension. Slug returns "" for other words, and for a file name that several configs have. It does not
+// check that a word in the form of a slug belongs to an existing cell.
 func (w *Workspace) Slug(word string) string {
 	if slugs := w.slugsOf(word); len(slugs) == 1 {
 		return slugs[0]
@@ -22,7 +22,8 @@ func (w *Workspace) Slug(word string) string {
 	return ""
 }
 
-// slugsOf returns the slugs that a word may stand for.
+// slugsOf returns the slugs that word, a slug or the file name of a config, may refer to. There are several if the file
+// name is ambiguous.
 func (w *Workspace) slugsOf(word string) []string {
 	dir, name := path.Split(filepath.ToSlash(word))
 	stem := layout.Stem(name)
@@ -34,18 +35,19 @@ func (w *Workspace) slugsOf(word string) []string {
 	case isSlug && word == stem && slices.Contains(matrix.Formats, stem[last+1:]):
 		return []string{word}
 	}
-	slugs := w.fileNames().slugs[stem]
+	slugs := w.indexFileNames().slugs[stem]
 	if isSlug && len(slugs) == 0 {
 		return []string{stem}
 	}
 	if len(slugs) > 1 {
-		return w.inDirectory(slugs, dir)
+		return w.narrowByDir(slugs, dir)
 	}
 	return slugs
 }
 
-// inDirectory returns the slugs of the image with whose directory a path ends, or all of them if there is none.
-func (w *Workspace) inDirectory(slugs []string, dir string) []string {
+// narrowByDir returns those slugs whose image directory is the longest suffix of the absolute path of dir. It returns
+// all slugs if no image directory is a suffix.
+func (w *Workspace) narrowByDir(slugs []string, dir string) []string {
 	dir, _ = filepath.Abs(dir)
 	best, longest := slugs, 0
 	for i, slug := range slugs {
@@ -61,34 +63,34 @@ func (w *Workspace) inDirectory(slugs []string, dir string) []string {
 	return best
 }
 
-// fileNames are the names of the configs of the images with a `fileName`.
-type fileNames struct {
+// fileNameIndex maps the file names of configs to their slugs, for the images with a `fileName`.
+type fileNameIndex struct {
 	slugs  map[string][]string // by the name without its extension
-	report diag.Report         // why names are missing
+	report diag.Report         // the faults found while indexing, which explain missing names
 }
 
-// fileNames finds the names once. It opens the workspace again, because a file reports its faults only when it is first
-// read, and they count only if its image is selected.
-func (w *Workspace) fileNames() *fileNames {
-	if w.byFile != nil {
-		return w.byFile
+// indexFileNames builds the index on the first call and caches it. It uses a second copy of the workspace, because the
+// faults of a file are reported only when it is first read, and must be reported only if its image is selected.
+func (w *Workspace) indexFileNames() *fileNameIndex {
+	if w.fileIndex != nil {
+		return w.fileIndex
 	}
-	names := &fileNames{slugs: map[string][]string{}}
-	w.byFile = names
+	names := &fileNameIndex{slugs: map[string][]string{}}
+	w.fileIndex = names
 	if !slices.ContainsFunc(w.Images, func(img *Image) bool { return !img.fileName().IsNull() }) {
 		return names
 	}
-	again, err := w.reopen(&names.report)
+	reopened, err := w.reopen(&names.report)
 	if err != nil {
 		return names
 	}
-	defer again.Close()
-	for _, img := range again.Images {
+	defer reopened.Close()
+	for _, img := range reopened.Images {
 		if img.fileName().IsNull() || img.broken || w.Image(img.Name) == nil {
 			continue
 		}
-		for _, c := range again.Evaluate(img) {
-			names.report.AddIn(c.name(), c.found...)
+		for _, c := range reopened.Evaluate(img) {
+			names.report.AddIn(c.name(), c.diags...)
 			for _, o := range c.Outputs {
 				stem := layout.Stem(o.File)
 				names.slugs[stem] = append(names.slugs[stem], o.Slug)
@@ -98,8 +100,8 @@ func (w *Workspace) fileNames() *fileNames {
 	return names
 }
 
-// Knows reports whether a word is an image, a slug or the file name of a config, with its extension. Faults of cells go
-// to the report.
+// Knows reports whether word names an existing image or output: as an image name, a slug, or the file name of a config
+// with its extension. Faults in the files that it loads go to the report.
 func (w *Workspace) Knows(word string) bool {
 	img := w.ImageOf(word)
 	if img == nil || img.Name == word {
@@ -107,8 +109,8 @@ func (w *Workspace) Knows(word string) bool {
 	}
 	slug := w.Slug(word)
 	values := img.valuesOf(slug)
-	return slices.ContainsFunc(img.expand(), func(c matrix.Cell) bool { return slices.Equal(c, values) }) &&
-		slices.ContainsFunc(w.evaluate(img, []matrix.Cell{values}), func(c *Cell) bool { return c.has(slug) })
+	return slices.ContainsFunc(img.expandCells(), func(c matrix.Cell) bool { return slices.Equal(c, values) }) &&
+		slices.ContainsFunc(w.evaluateCells(img, []matrix.Cell{values}), func(c *Cell) bool { return c.mayHaveSlug(slug) })
 }
 
 // valuesOf returns the axis values that a slug of the image starts with. It does not check them.
@@ -121,7 +123,8 @@ func (i *Image) valuesOf(slug string) matrix.Cell {
 	return values
 }
 
-// ImageOf returns the image of a name, of a slug or of the file name of a config, with its extension; nil for none.
+// ImageOf returns the image that word belongs to, or nil. word is an image name, a slug, or the file name of a config
+// with its extension.
 func (w *Workspace) ImageOf(word string) *Image {
 	if layout.Stem(word) != word && w.Image(word) == nil {
 		if slugs := w.slugsOf(word); len(slugs) > 0 {
@@ -136,9 +139,9 @@ func (w *Workspace) unknownFile(arg Arg) diag.Diagnostic {
 	if slugs := w.slugsOf(arg.Value); len(slugs) > 1 {
 		return diag.New(CodeUnknownName, arg.Span,
 			diag.Count(len(slugs), "config")+" have the file name `"+path.Base(arg.Value)+"`",
-			"write the directory of the image before it, or one of the slugs "+diag.Some(slugs, 4))
+			"write the directory of the image before it, or one of the slugs "+diag.ListAtMost(slugs, 4))
 	}
-	names, help := w.fileNames(), "`tailor slugs` lists the cells"
+	names, help := w.indexFileNames(), "`tailor slugs` lists the cells"
 	if near := diag.Nearest(layout.Stem(path.Base(arg.Value)), slices.Sorted(maps.Keys(names.slugs))); near != "" {
 		help = "did you mean `" + near + path.Ext(arg.Value) + "`?"
 	}

@@ -7,13 +7,14 @@ import (
 	"tailor/matrix"
 )
 
-// cellIndex has the cells of a plan for the messages about them.
+// cellIndex indexes the cells of a plan, so that diagnostics can describe which cells they apply to.
 type cellIndex struct {
-	size   int // of the plan
-	byName map[string]*Cell
-	images map[*Image]*imageCells
+	cellCount int              // the number of indexed cells, to detect a stale index
+	byName    map[string]*Cell // by each slug, and by [Cell.name]
+	images    map[*Image]*imageCells
 }
 
+// imageCells holds the selected cells of one image, and a function that describes a subset of them.
 type imageCells struct {
 	all      []matrix.Cell
 	describe func([]matrix.Cell) string // nil until it is needed
@@ -34,28 +35,28 @@ func indexCells(cells []*Cell) cellIndex {
 	return x
 }
 
-// where says which of the selected cells of an image have some names in reports. It returns "" for all of them, and for
-// cells of several images.
-func (plan *Plan) where(names []string) string {
-	if plan.index.size != len(plan.Cells) {
+// describeCells summarizes the cells called names for a diagnostic, as in `2 of 4 cells: edition=pro`. It returns ""
+// for fewer than two cells, for all selected cells of an image, and for cells of several images.
+func (plan *Plan) describeCells(names []string) string {
+	if plan.index.cellCount != len(plan.Cells) {
 		plan.index = indexCells(plan.Cells)
 	}
 	name, seen := matrix.Image(names[0]), make(map[*Cell]bool, len(names))
-	var some []matrix.Cell
+	var subset []matrix.Cell
 	for _, slug := range names {
 		if matrix.Image(slug) != name {
 			return ""
 		}
 		if c := plan.index.byName[slug]; c != nil && !seen[c] {
-			some, seen[c] = append(some, c.Values), true
+			subset, seen[c] = append(subset, c.Values), true
 		}
 	}
 	img := plan.index.images[plan.w.Image(name)]
-	if len(some) < 2 || img == nil || len(some) == len(img.all) {
+	if len(subset) < 2 || img == nil || len(subset) == len(img.all) {
 		return ""
 	}
 	if img.describe == nil {
 		img.describe = matrix.Describer(img.all)
 	}
-	return strconv.Itoa(len(some)) + " of " + diag.Count(len(img.all), "cell") + ": " + img.describe(some)
+	return strconv.Itoa(len(subset)) + " of " + diag.Count(len(img.all), "cell") + ": " + img.describe(subset)
 }

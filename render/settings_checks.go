@@ -15,27 +15,28 @@ import (
 )
 
 var (
-	checksKeys = keys{
+	checksKeys = keySpec{
 		where: "`checks`", names: []string{"imageCustomizer", "require", "unique", "refs", "values", "files", "schema"},
 	}
-	refKeys   = keys{where: "`refs`", names: []string{"from", "to"}}
-	valueKeys = keys{where: "`values`", names: []string{"at", "match", "oneOf", "notEmpty"}}
+	refKeys   = keySpec{where: "`refs`", names: []string{"from", "to"}}
+	valueKeys = keySpec{where: "`values`", names: []string{"at", "match", "oneOf", "notEmpty"}}
 )
 
-// checks reads `checks:` in tailor.yaml or in an image. files are the patterns of `files`.
+// checks decodes `checks:` in root, which is tailor.yaml or an image definition. files are the patterns of
+// `checks.files`.
 func (f *faults) checks(root *yamltree.Node) (rules []*checks.Rule, files []yamltree.Path) {
-	n := f.check(root.Get("checks"), "checks", checksKeys)
-	f.flag(n, "imageCustomizer") // see Image.ChecksAllKeys
-	named := f.patterns(n, "files", checks.Values{IsText: true}.Test)
-	for _, r := range named {
+	n := f.checkKeys(root.Get("checks"), "checks", checksKeys)
+	f.getBool(n, "imageCustomizer") // see Image.ChecksAllKeys
+	fileRules := f.patternRules(n, "files", checks.Values{IsText: true}.Test)
+	for _, r := range fileRules {
 		files = append(files, r.At)
 	}
 	return slices.Concat(
-		named,
-		f.patterns(n, "require", checks.Require),
-		f.patterns(n, "unique", checks.Unique),
-		f.tests(n, "refs", refKeys, "write `- { from: PATTERN, to: [PATTERN] }`", f.refs),
-		f.tests(n, "values", valueKeys, "write `- { at: PATTERN, match: REGEXP }`", f.values),
+		fileRules,
+		f.patternRules(n, "require", checks.Require),
+		f.patternRules(n, "unique", checks.Unique),
+		f.listRules(n, "refs", refKeys, "write `- { from: PATTERN, to: [PATTERN] }`", f.refsTest),
+		f.listRules(n, "values", valueKeys, "write `- { at: PATTERN, match: REGEXP }`", f.valuesTest),
 		f.schemaRules(n.Get("schema")),
 	), files
 }
@@ -49,34 +50,35 @@ func (i *Image) ChecksAllKeys() bool {
 	return isTrue(setting)
 }
 
-// patterns reads one pattern or a list of them, and makes a rule with the test for each.
-func (f *faults) patterns(n *yamltree.Node, key string, test checks.Test) []*checks.Rule {
+// patternRules decodes the pattern or list of patterns at key in n, and returns a rule with test for each.
+func (f *faults) patternRules(n *yamltree.Node, key string, test checks.Test) []*checks.Rule {
 	v := n.Get(key)
 	if v.IsNull() {
 		return nil
 	}
 	var rules []*checks.Rule
-	for _, t := range f.texts(v, key) {
-		if p := f.pattern(CodeCheckPattern, t); p != nil {
+	for _, t := range f.stringOrList(v, key) {
+		if p := f.parsePattern(CodeCheckPattern, t); p != nil {
 			rules = append(rules, &checks.Rule{At: p, Span: t.Span, Test: test})
 		}
 	}
 	return rules
 }
 
-// tests reads a list of maps. The first key has a pattern, and read makes a test from the others. It may return nil.
-func (f *faults) tests(
-	n *yamltree.Node, key string, k keys, help string, read func(*yamltree.Node) checks.Test,
+// listRules decodes the list of maps at key in n into one rule for each map. k has the allowed keys, of which the first
+// holds the pattern. decodeTest builds the test from the other keys, or returns nil if they are missing.
+func (f *faults) listRules(
+	n *yamltree.Node, key string, k keySpec, help string, decodeTest func(*yamltree.Node) checks.Test,
 ) []*checks.Rule {
 	var rules []*checks.Rule
 	what := "an item of `" + key + "`"
-	for _, item := range f.maps(n, key, what, help) {
-		before := len(f.found)
-		f.check(item, key, k)
-		rule := &checks.Rule{Test: read(item)}
-		rule.At, rule.Span = f.at(CodeCheckPattern, item, k.names[0])
+	for _, item := range f.mapList(n, key, what, help) {
+		before := len(f.diags)
+		f.checkKeys(item, key, k)
+		rule := &checks.Rule{Test: decodeTest(item)}
+		rule.At, rule.Span = f.patternAt(CodeCheckPattern, item, k.names[0])
 		switch {
-		case len(f.found) > before:
+		case len(f.diags) > before:
 		case rule.At == nil:
 			f.fail(CodeMissingKey, item, what+" needs `"+k.names[0]+"`", help)
 		case rule.Test == nil:
@@ -88,16 +90,18 @@ func (f *faults) tests(
 	return rules
 }
 
-func (f *faults) refs(item *yamltree.Node) checks.Test {
-	if to := f.patterns(item, "to", nil); len(to) > 0 {
+// refsTest returns the test for an item of `checks.refs`, or nil if it has no valid `to`.
+func (f *faults) refsTest(item *yamltree.Node) checks.Test {
+	if to := f.patternRules(item, "to", nil); len(to) > 0 {
 		return checks.Refs(to)
 	}
 	return nil
 }
 
-func (f *faults) values(item *yamltree.Node) checks.Test {
-	v := checks.Values{Match: f.regexp(item), NotEmpty: f.flag(item, "notEmpty")}
-	if n := item.Get("oneOf"); len(f.words(n, "oneOf")) > 0 {
+// valuesTest returns the test for an item of `checks.values`, or nil if it sets no condition.
+func (f *faults) valuesTest(item *yamltree.Node) checks.Test {
+	v := checks.Values{Match: f.matchRegexp(item), NotEmpty: f.getBool(item, "notEmpty")}
+	if n := item.Get("oneOf"); len(f.stringList(n, "oneOf")) > 0 {
 		v.OneOf = n.Items
 	}
 	if v.Match == nil && v.OneOf == nil && !v.NotEmpty {
@@ -106,8 +110,8 @@ func (f *faults) values(item *yamltree.Node) checks.Test {
 	return v.Test
 }
 
-// regexp reads the regular expression of `match`. It returns nil if it is missing or wrong.
-func (f *faults) regexp(item *yamltree.Node) *regexp.Regexp {
+// matchRegexp reads the regular expression of `match`. It returns nil if it is missing or wrong.
+func (f *faults) matchRegexp(item *yamltree.Node) *regexp.Regexp {
 	n := f.get(item, "match", yamltree.Scalar)
 	if n == nil {
 		return nil
@@ -119,63 +123,66 @@ func (f *faults) regexp(item *yamltree.Node) *regexp.Regexp {
 			help = "the regular expressions are those of Go, without look-ahead and look-behind: write two rules"
 		}
 		start := strings.Index(n.Value, bad.Expr)
-		at := partOf(word(n), start, start+len(bad.Expr))
+		at := subSpan(scalarArg(n), start, start+len(bad.Expr))
 		f.failAt(CodeCheckPattern, at, "invalid regular expression: "+string(bad.Code), help)
 	}
 	return re
 }
 
-// pattern reads a pattern. It returns nil after an error.
-func (f *faults) pattern(code diag.Code, t Arg) yamltree.Path {
+// parsePattern parses t as a pattern for paths in a config. If t is invalid, it adds an error with code and returns
+// nil.
+func (f *faults) parsePattern(code diag.Code, t Arg) yamltree.Path {
 	p, err := yamltree.ParsePattern(t.Value)
 	if bad, ok := errors.AsType[*yamltree.PathError](err); ok {
-		f.failAt(code, partOf(t, bad.Start, bad.End), bad.Message, bad.Help)
+		f.failAt(code, subSpan(t, bad.Start, bad.End), bad.Message, bad.Help)
 		return nil
 	}
 	return p.InConfig()
 }
 
-// at reads the pattern at a key. It returns nil if it is missing or wrong.
-func (f *faults) at(code diag.Code, n *yamltree.Node, key string) (yamltree.Path, source.Span) {
+// patternAt parses the pattern at key in n and returns it with its span. The pattern is nil if it is missing or
+// invalid.
+func (f *faults) patternAt(code diag.Code, n *yamltree.Node, key string) (yamltree.Path, source.Span) {
 	v := f.get(n, key, yamltree.Scalar)
 	if v == nil {
 		return nil, source.Span{}
 	}
-	return f.pattern(code, word(v)), v.Span
+	return f.parsePattern(code, scalarArg(v)), v.Span
 }
 
-// partOf returns the place of a part of a text, or of the whole text if the part is empty.
-func partOf(t Arg, start, end int) source.Span {
+// subSpan returns the span of t.Value[start:end], or the span of all of t if that range is empty.
+func subSpan(t Arg, start, end int) source.Span {
 	if start == end {
 		return t.Span
 	}
 	return t.Part(start, end)
 }
 
-// check runs the checks of the workspace and of the image on a rendered config.
-func (c *Cell) check(r Rendering) {
-	config := checks.Config{Tree: r.Config, Home: c.home(), Reason: c.Reason, Unset: c.unset}
+// runChecks runs the checks of the workspace and of the image on a rendered config.
+func (c *Cell) runChecks(r Rendering) {
+	config := checks.Config{Tree: r.Config, Home: c.configSpan(), Reason: c.Reason, Unset: c.lastUnsetAt}
 	c.add(config.Check(c.Image.w.Context(), slices.Concat(c.Image.w.checks, c.Image.checks)...)...)
 }
 
-// home returns the place of `config:`, else the start of the image definition.
-func (c *Cell) home() source.Span {
+// configSpan returns the span that errors about the whole config point to: the first `config:` key in the layers, else
+// the start of the image definition.
+func (c *Cell) configSpan() source.Span {
 	for _, l := range c.Layers {
-		if l.parts[conf].Root != nil {
-			return l.parts[conf].Root.Entries[0].Key.Span
+		if l.parts[configPhase].Root != nil {
+			return l.parts[configPhase].Root.Entries[0].Key.Span
 		}
 	}
 	image := c.Image.node
 	if at := image.Index("config"); at >= 0 {
 		return image.Entries[at].Key.Span
 	}
-	return head(image)
+	return headSpan(image)
 }
 
-// unset returns the `$unset` of the last layer that has one at a path of the config.
-func (c *Cell) unset(steps yamltree.Path) *yamltree.Node {
+// lastUnsetAt returns the `$unset` at the config path steps in the last layer that has one, or nil.
+func (c *Cell) lastUnsetAt(steps yamltree.Path) *yamltree.Node {
 	for _, l := range slices.Backward(c.Layers) {
-		n := l.parts[conf].Root.Get("config").At(steps)
+		n := l.parts[configPhase].Root.Get("config").At(steps)
 		if n != nil && directives.IsUnset(n) {
 			return n
 		}
@@ -183,7 +190,8 @@ func (c *Cell) unset(steps yamltree.Path) *yamltree.Node {
 	return nil
 }
 
-// IdleChecks warns of rules that matched nothing, if all configs that they are for were rendered.
+// IdleChecks returns warnings for rules of `checks:` that matched nothing. It considers a rule only if all configs that
+// the rule applies to were rendered.
 func (plan *Plan) IdleChecks() []diag.Diagnostic {
 	if plan.Partial {
 		return nil
@@ -191,7 +199,7 @@ func (plan *Plan) IdleChecks() []diag.Diagnostic {
 	all := true
 	var out []diag.Diagnostic
 	for _, img := range plan.w.Images {
-		whole := plan.all[img] != nil && len(plan.skipped[img]) == 0
+		whole := plan.evaluated[img] != nil && len(plan.skipped[img]) == 0
 		all = all && whole
 		if whole && !img.Converts() {
 			out = append(out, checks.Idle(img.checks)...)

@@ -13,34 +13,34 @@ import (
 	"tailor/matrix"
 )
 
-// faults collects errors. Its methods read values from the nodes of tailor.yaml, image.yaml and fragments, and add an
-// error for each wrong value.
+// faults collects diagnostics. Its methods decode and validate values from the nodes of tailor.yaml, image.yaml and
+// fragments, and add an error for each invalid value. A method named after a key, such as features, decodes that key.
 type faults struct {
-	found []diag.Diagnostic
+	diags []diag.Diagnostic
 	// merged is true if the nodes may come from several files. Errors then show the whole node, with its includes.
 	merged bool
 }
 
-func (f *faults) add(ds ...diag.Diagnostic) { f.found = append(f.found, ds...) }
+func (f *faults) add(ds ...diag.Diagnostic) { f.diags = append(f.diags, ds...) }
 
 // fail adds an error at a node.
 func (f *faults) fail(code diag.Code, n *yamltree.Node, message, help string, more ...diag.Label) {
-	at := diag.Label{Span: head(n)}
+	at := diag.Label{Span: headSpan(n)}
 	if f.merged {
 		at = n.Label("")
 	}
 	f.add(diag.Diagnostic{Code: code, Message: message, Help: help, Labels: append([]diag.Label{at}, more...)})
 }
 
-// failAt adds an error at a place without a node.
+// failAt adds an error at a span.
 func (f *faults) failAt(code diag.Code, at source.Span, message, help string, more ...diag.Label) {
 	d := diag.New(code, at, message, help)
 	d.Labels = append(d.Labels, more...)
 	f.add(d)
 }
 
-// unique adds an error for each repeated name. message has a %s for the name.
-func (f *faults) unique(names []Arg, message, help string) {
+// checkUnique adds an error for each repeated name. message has a %s for the name.
+func (f *faults) checkUnique(names []Arg, message, help string) {
 	first := map[string]source.Span{}
 	for _, name := range names {
 		at, ok := first[name.Value]
@@ -50,35 +50,36 @@ func (f *faults) unique(names []Arg, message, help string) {
 		}
 		f.failAt(CodeDuplicateName, name.Span, fmt.Sprintf(message, name.Value), help,
 			diag.Label{Span: at, Text: "first here"})
-		f.found[len(f.found)-1].Labels[0].Text = "again here"
+		f.diags[len(f.diags)-1].Labels[0].Text = "again here"
 	}
 }
 
-// hasError reports whether one of some diagnostics is an error.
+// hasError reports whether ds contains an error, as opposed to only warnings.
 func hasError(ds []diag.Diagnostic) bool {
 	return slices.ContainsFunc(ds, func(d diag.Diagnostic) bool { return d.Severity == diag.Error })
 }
 
-// keys are the keys that a map may have.
-type keys struct {
-	where string // such as "a fragment"
+// keySpec lists the keys that a YAML map may have, and what errors about other keys say.
+type keySpec struct {
+	where string // names the map in messages, such as "a fragment"
 	names []string
-	moved map[string]string // the file that a key belongs to instead
+	moved map[string]string // for a misplaced key, where it belongs instead
 }
 
-// misspell reports whether a map has an unknown key that was probably meant to be one of some known ones.
-func (k keys) misspell(n *yamltree.Node, known ...string) bool {
+// hasTypoOf reports whether the map n has an unknown key that is probably a misspelling of one of intended.
+func (k keySpec) hasTypoOf(n *yamltree.Node, intended ...string) bool {
 	return slices.ContainsFunc(n.Keys(), func(key string) bool {
-		return !slices.Contains(k.names, key) && slices.Contains(known, diag.Nearest(key, k.names))
+		return !slices.Contains(k.names, key) && slices.Contains(intended, diag.Nearest(key, k.names))
 	})
 }
 
 // ConfigKeys are the main keys of a config of Image Customizer.
 var ConfigKeys = ic.MainSections
 
-// check reports the unknown keys of a map, and returns the map. It returns nil for null. Other values are an error.
-func (f *faults) check(n *yamltree.Node, name string, k keys) *yamltree.Node {
-	if n.IsNull() || !f.is(yamltree.Map, n, name) {
+// checkKeys adds an error for each key of the map n that k does not allow, and returns n. It returns nil if n is null.
+// If n is not a map, it adds an error that calls it name, and returns nil.
+func (f *faults) checkKeys(n *yamltree.Node, name string, k keySpec) *yamltree.Node {
+	if n.IsNull() || !f.expectKind(yamltree.Map, n, name) {
 		return nil
 	}
 	for _, e := range n.Entries {
@@ -86,33 +87,33 @@ func (f *faults) check(n *yamltree.Node, name string, k keys) *yamltree.Node {
 		if slices.Contains(k.names, key) {
 			continue
 		}
-		f.failAt(CodeUnknownKey, e.Key.Span, "unknown key `"+key+"` in "+k.where, k.help(e))
+		f.failAt(CodeUnknownKey, e.Key.Span, "unknown key `"+key+"` in "+k.where, k.unknownKeyHelp(e))
 	}
 	return n
 }
 
-// help says what to do with an unknown entry.
-func (k keys) help(e yamltree.Entry) string {
+// unknownKeyHelp returns the help for the error about e, an entry with an unknown key.
+func (k keySpec) unknownKeyHelp(e yamltree.Entry) string {
 	key, hasConfig := e.Key.Name, slices.Contains(k.names, "config")
-	switch place, isMoved := k.moved[key]; {
+	switch movedTo, isMoved := k.moved[key]; {
 	case isMoved:
-		return "`" + key + "` belongs in " + place
+		return "`" + key + "` belongs in " + movedTo
 	case hasConfig && slices.Contains(ConfigKeys, key) && (key != "output" || e.Value.Kind == yamltree.Map):
 		return "put `" + key + "` below `config:`"
 	case hasConfig && ic.SectionOf(key) != "" && habit.KeyHelp(key) == "":
 		return "put it into the config: write `config: { " + ic.SectionOf(key) + ": { " + key + ": ... } }`"
 	case hasConfig && key == "include" && len(e.Value.Items) > 0 && e.Value.Items[0].Kind == yamltree.Map:
 		return habit.KeyHelp("only")
-	case k.habitHelp(key) != "":
-		return k.habitHelp(key)
+	case k.otherToolHelp(key) != "":
+		return k.otherToolHelp(key)
 	case hasConfig:
 		return diag.Suggest(key, k.names, "move it below `config:` if Image Customizer reads it, else remove it")
 	}
 	return diag.Suggest(key, k.names, "the keys are "+diag.List(k.names))
 }
 
-// habitHelp returns the help about a key of another tool at the top of a file, or "".
-func (k keys) habitHelp(key string) string {
+// otherToolHelp returns the help for a top-level key that comes from the syntax of another tool, or "".
+func (k keySpec) otherToolHelp(key string) string {
 	h, _ := habit.Find(key, habit.Key)
 	isForImages := h.Ours != "" && !strings.HasPrefix(h.Ours, "params:")
 	switch {
@@ -124,18 +125,18 @@ func (k keys) habitHelp(key string) string {
 	return habit.KeyHelp(key)
 }
 
-// get returns the value of a key. It returns nil if the value is missing, null, or of the wrong kind, which is an
-// error.
+// get returns the value at key in n, or nil if it is missing or null. If the value is not of the kind want, get adds an
+// error and returns nil.
 func (f *faults) get(n *yamltree.Node, key string, want yamltree.Kind) *yamltree.Node {
 	v := n.Get(key)
-	if v.IsNull() || !f.is(want, v, key) {
+	if v.IsNull() || !f.expectKind(want, v, key) {
 		return nil
 	}
 	return v
 }
 
-// is reports whether a value has a kind and is not null. If not, it adds an error.
-func (f *faults) is(want yamltree.Kind, n *yamltree.Node, name string) bool {
+// expectKind reports whether n is of the kind want and not null. If not, it adds an error that calls the value name.
+func (f *faults) expectKind(want yamltree.Kind, n *yamltree.Node, name string) bool {
 	if n.Kind == want && !n.IsNull() {
 		return true
 	}
@@ -154,23 +155,23 @@ func (f *faults) is(want yamltree.Kind, n *yamltree.Node, name string) bool {
 			help = "if this file should be a link, check it out with `git config core.symlinks true`"
 		}
 	}
-	f.fail(CodeWrongShape, n, "`"+name+"` must be a "+kind+", not "+shape(n), help)
+	f.fail(CodeWrongShape, n, "`"+name+"` must be a "+kind+", not "+describeNode(n), help)
 	return false
 }
 
-// choice returns the text at a key, which must be one of the words, see isOneOf. It returns "" if there is none, or
-// after an error.
+// choice returns the string at key in n, which must be one of words, see expectOneOf. It returns "" if the key is
+// missing, or after an error.
 func (f *faults) choice(n *yamltree.Node, key string, words []string, message, help string) string {
 	v := f.get(n, key, yamltree.Scalar)
-	if v == nil || !f.isOneOf(v, words, message, help) {
+	if v == nil || !f.expectOneOf(v, words, message, help) {
 		return ""
 	}
 	return v.Value
 }
 
-// isOneOf reports whether a text is one of the words. If not, it adds an error. message starts it, as in "unknown
-// operation".
-func (f *faults) isOneOf(n *yamltree.Node, words []string, message, help string) bool {
+// expectOneOf reports whether the value of n is one of words. If not, it adds an error that starts with message, such
+// as "unknown operation".
+func (f *faults) expectOneOf(n *yamltree.Node, words []string, message, help string) bool {
 	if slices.Contains(words, n.Value) {
 		return true
 	}
@@ -178,63 +179,64 @@ func (f *faults) isOneOf(n *yamltree.Node, words []string, message, help string)
 	return false
 }
 
-// isArch reports whether a text is a known architecture. If not, it adds an error.
-func (f *faults) isArch(n *yamltree.Node) bool {
-	return f.isOneOf(n, matrix.Arches, "unknown architecture", "write `amd64` or `arm64`")
+// expectArch reports whether the value of n is a known architecture. If not, it adds an error.
+func (f *faults) expectArch(n *yamltree.Node) bool {
+	return f.expectOneOf(n, matrix.Arches, "unknown architecture", "write `amd64` or `arm64`")
 }
 
-// words returns the items of a list of texts. It returns nil only if there is no list.
-func (f *faults) words(n *yamltree.Node, name string) []Arg {
+// stringList decodes n, the value of the key name, as a list of strings. It returns nil only if n is missing or null.
+func (f *faults) stringList(n *yamltree.Node, name string) []Arg {
 	if n.IsNull() {
 		return nil
 	}
 	out := []Arg{}
-	if !f.is(yamltree.List, n, name) {
+	if !f.expectKind(yamltree.List, n, name) {
 		return out
 	}
 	for _, item := range n.Items {
 		if item.Kind == yamltree.Scalar && !item.IsNull() {
-			out = append(out, word(item))
+			out = append(out, scalarArg(item))
 			continue
 		}
-		f.fail(CodeWrongShape, item, "an item of `"+name+"` must be a string, not "+shape(item),
+		f.fail(CodeWrongShape, item, "an item of `"+name+"` must be a string, not "+describeNode(item),
 			"write a string, with quotes around special characters")
 	}
 	return out
 }
 
-// texts returns a text, or the items of a list of texts.
-func (f *faults) texts(n *yamltree.Node, name string) []Arg {
+// stringOrList decodes n, the value of the key name, as one string or a list of strings.
+func (f *faults) stringOrList(n *yamltree.Node, name string) []Arg {
 	if n.Kind == yamltree.List {
-		return f.words(n, name)
+		return f.stringList(n, name)
 	}
-	if !f.is(yamltree.Scalar, n, name) {
+	if !f.expectKind(yamltree.Scalar, n, name) {
 		return nil
 	}
-	return []Arg{word(n)}
+	return []Arg{scalarArg(n)}
 }
 
-func word(n *yamltree.Node) Arg { return Arg{Value: n.Value, Span: n.Span} }
+func scalarArg(n *yamltree.Node) Arg { return Arg{Value: n.Value, Span: n.Span} }
 
-// maps returns the items of a list of maps. what names an item in messages, such as "a selector".
-func (f *faults) maps(n *yamltree.Node, key, what, help string) []*yamltree.Node {
+// mapList returns the maps in the list at key in n, and adds an error for each other item. what names an item in
+// messages, such as "a selector".
+func (f *faults) mapList(n *yamltree.Node, key, what, help string) []*yamltree.Node {
 	list := f.get(n, key, yamltree.List)
 	if list == nil {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(list.Items), func(item *yamltree.Node) bool {
 		if item.Kind != yamltree.Map {
-			f.fail(CodeWrongShape, item, what+" must be a map, not "+shape(item), help)
+			f.fail(CodeWrongShape, item, what+" must be a map, not "+describeNode(item), help)
 		}
 		return item.Kind != yamltree.Map
 	})
 }
 
-// flag returns the boolean at a key, false when it is missing.
-func (f *faults) flag(n *yamltree.Node, key string) bool {
+// getBool returns the boolean at key in n, or false if it is missing. It adds an error for any other value.
+func (f *faults) getBool(n *yamltree.Node, key string) bool {
 	v := n.Get(key)
 	if !v.IsNull() && (v.Kind != yamltree.Scalar || v.Type != yamltree.Bool) {
-		f.fail(CodeWrongShape, v, "`"+key+"` must be `true` or `false`, not "+shape(v),
+		f.fail(CodeWrongShape, v, "`"+key+"` must be `true` or `false`, not "+describeNode(v),
 			"write `"+key+": true`, without quotes")
 	}
 	return isTrue(v)
@@ -245,8 +247,8 @@ func isTrue(n *yamltree.Node) bool {
 	return n != nil && n.Kind == yamltree.Scalar && n.Type == yamltree.Bool && strings.EqualFold(n.Value, "true")
 }
 
-// shape describes the kind of a node for a message.
-func shape(n *yamltree.Node) string {
+// describeNode describes n for a message: "a map", "a list", "null", or a scalar's value in backquotes.
+func describeNode(n *yamltree.Node) string {
 	switch {
 	case n.Kind != yamltree.Scalar:
 		return "a " + n.Kind.String()
@@ -256,13 +258,14 @@ func shape(n *yamltree.Node) string {
 	return "`" + n.Value + "`"
 }
 
-// head returns the span that shows a node: the first key of a map, the first item of a list, or the whole scalar.
-func head(n *yamltree.Node) source.Span {
+// headSpan returns the span at which an error about n points: the first key of a map, the start of the first item of a
+// list, or else all of n.
+func headSpan(n *yamltree.Node) source.Span {
 	switch {
 	case n.Kind == yamltree.Map && len(n.Entries) > 0 && n.Via == nil:
 		return n.Entries[0].Key.Span
 	case n.Kind == yamltree.List && len(n.Items) > 0:
-		return head(n.Items[0])
+		return headSpan(n.Items[0])
 	}
 	return n.Span
 }

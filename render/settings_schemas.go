@@ -22,7 +22,7 @@ func (f *faults) schemaRules(n *yamltree.Node) []*checks.Rule {
 		return nil
 	}
 	var rules []*checks.Rule
-	for _, name := range f.texts(n, "schema") {
+	for _, name := range f.stringOrList(n, "schema") {
 		if name.Value == "" {
 			f.failAt(CodeBadValue, name.Span, "`schema` is empty", "write the path of a JSON Schema, or remove the key")
 			continue
@@ -32,7 +32,8 @@ func (f *faults) schemaRules(n *yamltree.Node) []*checks.Rule {
 	return rules
 }
 
-// loadSchemas gives the rules of some images their schemas.
+// loadSchemas compiles the schemas of the `checks.schema` rules that apply to images, and stores them in the rules.
+// Faults go to report.
 func (w *Workspace) loadSchemas(images []*Image, report *diag.Report) {
 	byPath := map[string]*configschema.Schema{}
 	for _, img := range images {
@@ -51,7 +52,7 @@ func (w *Workspace) loadSchemas(images []*Image, report *diag.Report) {
 	}
 }
 
-// schemas returns the schemas under `checks.schema` that apply to the image, as far as they are loaded.
+// schemas returns the schemas under `checks.schema` that apply to the image and are already loaded.
 func (i *Image) schemas() (all []*configschema.Schema) {
 	for _, r := range slices.Concat(i.w.checks, i.checks) {
 		if r.Schema != nil {
@@ -61,8 +62,8 @@ func (i *Image) schemas() (all []*configschema.Schema) {
 	return all
 }
 
-// SchemaDefines reports whether a schema under `checks.schema` has the key at a path of the config, and whether it also
-// restricts its values. Only an image that was rendered has its schemas.
+// SchemaDefines reports whether a schema under `checks.schema` defines the key at the config path at, and whether it
+// also restricts the values of that key. The schemas of an image are loaded only when it is rendered.
 func (i *Image) SchemaDefines(at directives.Path) (key, values bool) {
 	for _, s := range i.schemas() {
 		hasKey, hasValues := s.Defines(at)
@@ -71,7 +72,7 @@ func (i *Image) SchemaDefines(at directives.Path) (key, values bool) {
 	return key, values
 }
 
-// schemaPath returns the path from the root for one that is relative to the file that it is written in.
+// schemaPath resolves name, which is relative to the file that it is written in, to a path from the root.
 func schemaPath(name Arg) string { return path.Join(path.Dir(name.Span.File.Path), name.Value) }
 
 // readSchema reads one file of a schema.
@@ -105,8 +106,8 @@ func (w *Workspace) readSchema(name Arg) (*yamltree.Node, []diag.Diagnostic) {
 	return root, nil
 }
 
-// EditorSchemas returns the JSON Schemas for editors by the names of [schema.Names]. Below `config` they have the keys
-// of Image Customizer, and those of the schemas that `checks.schema` names. If one of those cannot be used, it returns
+// EditorSchemas returns the JSON Schemas for editors, keyed by [schema.Names]. Below `config` they have the keys of
+// Image Customizer and of the schemas that `checks.schema` names. If one of the latter cannot be loaded, it returns
 // only the faults.
 func (w *Workspace) EditorSchemas() (map[string][]byte, []diag.Diagnostic) {
 	images := slices.DeleteFunc(slices.Clone(w.Images), (*Image).Converts)

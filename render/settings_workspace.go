@@ -33,7 +33,7 @@ type Settings struct {
 }
 
 var (
-	manifestKeys = keys{
+	workspaceKeys = keySpec{
 		where: "tailor.yaml",
 		names: []string{
 			"schemaVersion", "images", "defaults", "baseImages", "export", "render", "warnings", "merge", "checks",
@@ -46,40 +46,40 @@ var (
 			"outputDir": "`render:` or `export:`", "exclude": "`images:`, or for cells in `selectors:` of image.yaml",
 		},
 	}
-	imagesKeys    = keys{where: "`images`", names: []string{"members", "exclude", "inline"}}
-	baseImageKeys = keys{where: "a base image", names: []string{"name", "path", "arch", "source"}}
-	renderKeys    = keys{where: "`render`", names: []string{"outputDir", "assets", "bundleRoot"}}
-	exportKeys    = keys{where: "`export`", names: []string{"outputDir", "images", "scope", "header", "edits"}}
+	imagesKeys    = keySpec{where: "`images`", names: []string{"members", "exclude", "inline"}}
+	baseImageKeys = keySpec{where: "a base image", names: []string{"name", "path", "arch", "source"}}
+	renderKeys    = keySpec{where: "`render`", names: []string{"outputDir", "assets", "bundleRoot"}}
+	exportKeys    = keySpec{where: "`export`", names: []string{"outputDir", "images", "scope", "header", "edits"}}
 )
 
-// openManifest reads tailor.yaml and the images that it names. The file may be empty.
-func (w *Workspace) openManifest(name string) {
-	root, file, ok := w.load(name)
+// openWorkspaceFile reads tailor.yaml and the images that it names. The file may be empty.
+func (w *Workspace) openWorkspaceFile(name string) {
+	root, file, ok := w.loadYAML(name)
 	if !ok {
 		w.unreadable = true
 		return
 	}
 	w.toolchains = root.Get("toolchains")
-	w.original = w.toolchains != nil
+	w.forOriginal = w.toolchains != nil
 	var f faults
-	f.check(root, "tailor.yaml", manifestKeys)
+	f.checkKeys(root, "tailor.yaml", workspaceKeys)
 	f.choice(root, "schemaVersion", []string{"1"}, "unknown schema version", "this tailor reads `schemaVersion: 1`")
-	before := len(f.found)
+	before := len(f.diags)
 	w.defaultOutputs = f.get(f.get(root, "defaults", yamltree.Map), "outputs", yamltree.List)
 	w.params = f.get(root, "params", yamltree.Map)
 	w.baseImages = f.baseImages(root)
-	// Without these settings the cells would have errors that only follow from this one.
-	incomplete := len(f.found) > before || manifestKeys.misspell(root, "params", "baseImages", "merge")
-	w.Settings = w.settings(root, &f)
+	// If one of these settings is invalid or misspelled, evaluating the cells would only give follow-up errors.
+	incomplete := len(f.diags) > before || workspaceKeys.hasTypoOf(root, "params", "baseImages", "merge")
+	w.Settings = w.decodeSettings(root, &f)
 	w.report.Off = f.warnings(root)
 	w.policies, w.generated = f.policies(root), f.generated(root, ".")
 	w.checks, w.filePatterns = f.checks(root)
-	before = len(f.found)
-	images := f.check(root.Get("images"), "images", imagesKeys)
-	members := w.members(images, &f)
-	inline := f.maps(images, "inline", "an item of `inline`", "write `- name: NAME`, and other keys of an image below it")
-	w.report.Add(f.found...)
-	w.unreadable = hasError(f.found[before:])
+	before = len(f.diags)
+	images := f.checkKeys(root.Get("images"), "images", imagesKeys)
+	members := w.memberDirs(images, &f)
+	inline := f.mapList(images, "inline", "an item of `inline`", "write `- name: NAME`, and other keys of an image below it")
+	w.report.Add(f.diags...)
+	w.unreadable = hasError(f.diags[before:])
 	for _, dir := range members {
 		w.openImage(path.Join(dir, layout.Image), dir)
 	}
@@ -100,21 +100,21 @@ func (f *faults) baseImages(root *yamltree.Node) []*yamltree.Node {
 	const help = "write `- { name: NAME, path: PATH }`"
 	var out []*yamltree.Node
 	var names []Arg
-	for _, n := range f.maps(root, "baseImages", "a base image", help) {
-		f.check(n, "baseImages", baseImageKeys)
+	for _, n := range f.mapList(root, "baseImages", "a base image", help) {
+		f.checkKeys(n, "baseImages", baseImageKeys)
 		for _, key := range []string{"name", "path"} {
-			if f.get(n, key, yamltree.Scalar) == nil && n.Get(key).IsNull() && !baseImageKeys.misspell(n, key) {
+			if f.get(n, key, yamltree.Scalar) == nil && n.Get(key).IsNull() && !baseImageKeys.hasTypoOf(n, key) {
 				f.fail(CodeMissingKey, n, "a base image needs a `"+key+"`", help)
 			}
 		}
 		if arch := f.get(n, "arch", yamltree.Scalar); arch != nil {
-			f.isArch(arch)
+			f.expectArch(arch)
 		}
 		if name := n.Get("name"); !name.IsNull() && name.Kind == yamltree.Scalar {
-			out, names = append(out, n), append(names, word(name))
+			out, names = append(out, n), append(names, scalarArg(name))
 		}
 	}
-	f.unique(names, "two base images are named `%s`", "give one of them another name")
+	f.checkUnique(names, "two base images are named `%s`", "give one of them another name")
 	return out
 }
 
@@ -131,7 +131,7 @@ func (f *faults) warnings(root *yamltree.Node) map[diag.Code]bool {
 		case !slices.Contains(Warnings, diag.Code(name)):
 			f.failAt(CodeBadValue, e.Key.Span, "unknown warning `"+name+"`",
 				"write the code as a warning shows it, such as `T0413`; errors cannot be turned off")
-		case !f.is(yamltree.Scalar, e.Value, name):
+		case !f.expectKind(yamltree.Scalar, e.Value, name):
 		case e.Value.Value != "off" && e.Value.Value != "false":
 			f.fail(CodeBadValue, e.Value, "a warning cannot be set to `"+e.Value.Value+"`",
 				"write `"+name+": off`, or remove the line")
@@ -142,16 +142,16 @@ func (f *faults) warnings(root *yamltree.Node) map[diag.Code]bool {
 	return off
 }
 
-// settings reads `render:` and `export:`.
-func (w *Workspace) settings(root *yamltree.Node, f *faults) Settings {
-	render := f.check(root.Get("render"), "render", renderKeys)
-	export := f.check(root.Get("export"), "export", exportKeys)
+// decodeSettings reads `render:` and `export:`.
+func (w *Workspace) decodeSettings(root *yamltree.Node, f *faults) Settings {
+	render := f.checkKeys(root.Get("render"), "render", renderKeys)
+	export := f.checkKeys(root.Get("export"), "export", exportKeys)
 	s := Settings{
-		OutputDir:    w.directory(render, "outputDir", "to write to `out`", f),
-		BundleRoot:   path.Clean(filepath.ToSlash(w.directory(render, "bundleRoot", "for the root", f))),
-		ExportDir:    w.directory(export, "outputDir", "and name a directory with `--output-dir`", f),
-		ExportImages: f.words(export.Get("images"), "images"),
-		ExportHeader: f.flag(export, "header"),
+		OutputDir:    w.decodeDir(render, "outputDir", "to write to `out`", f),
+		BundleRoot:   path.Clean(filepath.ToSlash(w.decodeDir(render, "bundleRoot", "for the root", f))),
+		ExportDir:    w.decodeDir(export, "outputDir", "and name a directory with `--output-dir`", f),
+		ExportImages: f.stringList(export.Get("images"), "images"),
+		ExportHeader: f.getBool(export, "header"),
 	}
 	if s.BundleRoot == "." {
 		s.BundleRoot = ""
@@ -163,7 +163,7 @@ func (w *Workspace) settings(root *yamltree.Node, f *faults) Settings {
 	s.KeepEdits = f.choice(export, "edits", []string{"keep", "replace"}, "`edits` cannot be",
 		"write `edits: keep`, or `edits: replace`, the default") == "keep"
 	f.choice(export, "scope", []string{"configsOnly"}, "`scope` cannot be", "write `scope: configsOnly`, or remove it")
-	if len(s.ExportImages) == 0 && w.original { // there, an empty list stands for all images
+	if len(s.ExportImages) == 0 && w.forOriginal { // in the original tailor, an empty list means all images
 		s.ExportImages = nil
 	}
 	if images := export.Get("images"); s.ExportImages != nil && len(images.Items) == 0 && images.Kind == yamltree.List {
@@ -173,14 +173,15 @@ func (w *Workspace) settings(root *yamltree.Node, f *faults) Settings {
 	return s
 }
 
-// directory returns the directory at a key, or "". without completes the help: it says what happens without the key.
-func (w *Workspace) directory(n *yamltree.Node, key, without string, f *faults) string {
+// decodeDir returns the directory at key in n, or "". It adds an error to f if the value is empty or out of bounds, see
+// [Workspace.Beyond]. defaultHelp completes the help "remove the key ...": it says what happens without the key.
+func (w *Workspace) decodeDir(n *yamltree.Node, key, defaultHelp string, f *faults) string {
 	v := f.get(n, key, yamltree.Scalar)
 	if v == nil {
 		return ""
 	}
 	if v.Value == "" {
-		f.fail(CodeBadValue, v, "`"+key+"` is empty", "write a directory, or remove the key "+without)
+		f.fail(CodeBadValue, v, "`"+key+"` is empty", "write a directory, or remove the key "+defaultHelp)
 	}
 	if limit := w.Beyond(v.Value); limit != "" {
 		f.fail(CodeBadValue, v, "`"+key+"` is outside "+limit, "name a directory inside it")
@@ -188,9 +189,9 @@ func (w *Workspace) directory(n *yamltree.Node, key, without string, f *faults) 
 	return v.Value
 }
 
-// Beyond returns "" for a directory in the git repository of the workspace, or without one, in the directory above the
-// workspace. For another one, it returns which of the two it leaves. A workspace from somebody else, also a link in it,
-// must not lead further.
+// Beyond checks that the directory name, with symbolic links resolved, is inside the git repository of the workspace
+// or, without a repository, inside the parent directory of the workspace. It returns "" if so, else a description of
+// that boundary for a message. An untrusted workspace, or a link in it, must not lead outside the boundary.
 func (w *Workspace) Beyond(name string) (limit string) {
 	dir := view.WithoutLinks(w.view, w.Dir())
 	top, limit := filepath.Dir(dir), "the directory above the workspace"
@@ -212,26 +213,26 @@ func (w *Workspace) Beyond(name string) (limit string) {
 	return ""
 }
 
-var policyKeys = keys{where: "a policy in `merge`", names: []string{"at", "list", "scalar"}}
+var policyKeys = keySpec{where: "a policy in `merge`", names: []string{"at", "list", "scalar"}}
 
 // policies reads `merge:`, which says how plain values combine at some paths.
 func (f *faults) policies(root *yamltree.Node) []directives.Policy {
 	var out []directives.Policy
-	for _, n := range f.maps(root, "merge", "a policy in `merge`", "write `- { at: PATTERN, list: set }`") {
-		before := len(f.found)
-		f.check(n, "merge", policyKeys)
+	for _, n := range f.mapList(root, "merge", "a policy in `merge`", "write `- { at: PATTERN, list: set }`") {
+		before := len(f.diags)
+		f.checkKeys(n, "merge", policyKeys)
 		var r directives.Policy
-		r.At, r.Span = f.at(CodeBadPattern, n, "at")
+		r.At, r.Span = f.patternAt(CodeBadPattern, n, "at")
 		if list := f.get(n, "list", yamltree.Scalar); list != nil {
-			f.listValue(list, &r)
+			f.decodeListPolicy(list, &r)
 		}
 		scalar := f.choice(n, "scalar", []string{"last", "conflict"}, "`scalar` cannot be",
 			"write `scalar: last`, or `scalar: conflict`, which is the default")
 		r.HasScalar, r.Last = scalar != "", scalar == "last"
 		switch {
-		case len(f.found) > before && r.At != nil: // the run fails, and conflicts there would only follow from this error
+		case len(f.diags) > before && r.At != nil: // the run fails anyway: suppress follow-up conflicts at this path
 			out = append(out, directives.Policy{At: r.At, Span: r.Span, HasScalar: true, Last: true})
-		case len(f.found) > before:
+		case len(f.diags) > before:
 		case r.At == nil:
 			f.fail(CodeMissingKey, n, "a policy in `merge` needs an `at`",
 				"write `at: PATTERN`, such as `at: os.packages.install`")
@@ -245,15 +246,16 @@ func (f *faults) policies(root *yamltree.Node) []directives.Policy {
 	return out
 }
 
-var listValues = []string{
+var listPolicyValues = []string{
 	directives.ListAppend, directives.ListSet, directives.ListReplace, directives.ListIndex, "key:NAME",
 }
 
-func (f *faults) listValue(n *yamltree.Node, r *directives.Policy) {
+// decodeListPolicy sets r.List and r.Keys from n, the `list` value of a policy, such as `set` or `key:type+name`.
+func (f *faults) decodeListPolicy(n *yamltree.Node, r *directives.Policy) {
 	names, byKey := strings.CutPrefix(n.Value, directives.ListKey+":")
 	if !byKey {
 		r.List = n.Value
-		f.isOneOf(n, listValues, "`list` cannot be", "the values are "+diag.List(listValues))
+		f.expectOneOf(n, listPolicyValues, "`list` cannot be", "the values are "+diag.List(listPolicyValues))
 		return
 	}
 	r.List, r.Keys = directives.ListKey, strings.Split(names, "+")

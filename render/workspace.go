@@ -31,23 +31,23 @@ type Workspace struct {
 	marker         string // the file that defines the workspace
 	report         *diag.Report
 	ctx            context.Context
-	unreadable     bool // tailor.yaml or an image could not be read, so names may be missing
-	original       bool // it was written for the original tailor, which requires `toolchains`
-	cells          int  // of all images
+	unreadable     bool // tailor.yaml or an image is unreadable, so image names may be missing
+	forOriginal    bool // written for the original tailor, which requires `toolchains`
+	cellCount      int  // the number of cells of all images
 	baseImages     []*yamltree.Node
 	defaultOutputs *yamltree.Node
 	params         *yamltree.Node      // of tailor.yaml, for all images
 	policies       []directives.Policy // of `merge:`, for all images
 	checks         []*checks.Rule      // of tailor.yaml
-	filePatterns   []yamltree.Path     // the patterns of `checks.files` there
-	generated      []string            // of tailor.yaml
+	filePatterns   []yamltree.Path     // `checks.files` of tailor.yaml
+	generated      []string            // the patterns of `generated:` in tailor.yaml
 	overrides      []*override
 	toolchains     *yamltree.Node
 
-	byName map[string]*Image
-	slots  map[string]*yamltree.Node // baseImages by name
-	byFile *fileNames                // nil until it is needed
-	reopen func(*diag.Report) (*Workspace, error)
+	imagesByName map[string]*Image
+	slots        map[string]*yamltree.Node              // baseImages by name
+	fileIndex    *fileNameIndex                         // nil until it is needed
+	reopen       func(*diag.Report) (*Workspace, error) // opens a second copy with the same options
 }
 
 // Open reads tailor.yaml and all image definitions, and finds the fragments. Faults go to the report; the workspace has
@@ -58,40 +58,41 @@ func Open(place Place, report *diag.Report) (*Workspace, error) {
 	return OpenEdited(place, nil, report)
 }
 
-// OpenEdited is Open with other content for some files, by their paths from the root. The files need not exist.
+// OpenEdited works like [Open], but takes the content of some files from edited, which is keyed by paths from the root.
+// These files need not exist.
 func OpenEdited(place Place, edited map[string][]byte, report *diag.Report) (*Workspace, error) {
 	return OpenContext(context.Background(), place, OpenOptions{Edited: edited}, report)
 }
 
-// OpenOptions are the options of [OpenContext]. Paths start at the root of the workspace.
+// OpenOptions are the options of [OpenContext]. Paths are relative to the root of the workspace.
 type OpenOptions struct {
-	// Edited has other content for some files, which need not exist.
+	// Edited overrides the content of files, which need not exist.
 	Edited map[string][]byte
-	// Gone are sources that count as removed.
+	// Gone are the paths of source files to treat as deleted.
 	Gone map[string]bool
 	// For is the selection that will be planned. If it names images or cells, an image gets its Cells only when it is
 	// planned or evaluated.
 	For Selection
-	// View, if set, has the files in place of the disk. Edited and Gone apply on top of it.
+	// View, if set, is read in place of the disk. Edited and Gone apply on top of it.
 	View View
 	// Set overrides params, as `--set` does. Each is `NAME=VALUE`, and the last one for a name wins.
 	Set []Arg
 }
 
-// OpenContext is Open with options, and with a context for all work on the workspace. When ctx has ended, planning and
-// rendering add an error to the report and return what they have.
+// OpenContext works like [Open], with options and with a context for all work on the workspace. When ctx has ended,
+// planning and rendering add an error to the report and return partial results.
 func OpenContext(ctx context.Context, place Place, o OpenOptions, report *diag.Report) (*Workspace, error) {
 	w, err := open(ctx, place, o, report)
 	if err == nil && len(o.For.Names)+len(o.For.Slugs) == 0 {
 		for _, img := range w.Images {
-			img.expand()
+			img.expandCells()
 		}
 	}
 	return w, err
 }
 
-// view returns the files that the options stand for, for a workspace in a directory.
-func (o OpenOptions) view(dir string) View {
+// overlay returns o.View, or else the disk, with Edited and Gone applied for the workspace in dir.
+func (o OpenOptions) overlay(dir string) View {
 	changed := map[string]*view.File{}
 	for name, text := range o.Edited {
 		changed[filepath.Join(dir, name)] = &view.File{Data: text}
@@ -107,8 +108,9 @@ func (o OpenOptions) view(dir string) View {
 	return view.Overlay(o.View, changed)
 }
 
+// open implements [OpenContext], except that it does not compute the Cells of the images.
 func open(ctx context.Context, place Place, o OpenOptions, report *diag.Report) (*Workspace, error) {
-	v := o.view(place.Dir)
+	v := o.overlay(place.Dir)
 	root, err := view.OpenRoot(v, place.Dir)
 	if err != nil {
 		d := readFault(filepath.ToSlash(place.Dir), err)
@@ -116,7 +118,7 @@ func open(ctx context.Context, place Place, o OpenOptions, report *diag.Report) 
 	}
 	f := &files{
 		FS: root, root: root,
-		byPath: map[string]*document{}, included: map[view.ID]*document{}, searched: map[string]bool{},
+		byPath: map[string]*cachedFile{}, included: map[view.ID]*cachedFile{}, searched: map[string]bool{},
 	}
 	w := &Workspace{
 		ctx: ctx, files: f, view: v, dir: place.Dir, marker: place.Marker, report: cmp.Or(report, &diag.Report{}),
@@ -125,38 +127,38 @@ func open(ctx context.Context, place Place, o OpenOptions, report *diag.Report) 
 	if place.Standalone {
 		w.openImage(place.Marker, ".")
 	} else {
-		w.openManifest(place.Marker)
+		w.openWorkspaceFile(place.Marker)
 	}
 	overrides, faults := parseOverrides(o.Set)
 	w.overrides = overrides
 	w.report.Add(faults...)
-	w.index()
+	w.buildIndexes()
 	w.checkNames()
-	w.nearMarkers(place)
+	w.warnOfMisnamedFiles(place)
 	for _, img := range w.Images {
 		img.policies = slices.Concat(w.policies, img.policies)
 		// Images that share a directory each have all of its fragments.
-		found, faults := fragments.Discover(f, img.paths())
-		w.report.Add(img.withoutSequels(faults)...)
-		img.Fragments, img.broken = found, img.broken || hasError(faults) || w.cells > maxCells
+		found, faults := fragments.Discover(f, img.fragmentInfo())
+		w.report.Add(img.withoutFollowUpErrors(faults)...)
+		img.Fragments, img.broken = found, img.broken || hasError(faults) || w.cellCount > maxCells
 	}
 	return w, nil
 }
 
-// index notes the first image and the first slot of each name.
-func (w *Workspace) index() {
-	w.byName, w.slots = map[string]*Image{}, map[string]*yamltree.Node{}
+// buildIndexes indexes the images and the `baseImages` entries by name. Of two with the same name, the first wins.
+func (w *Workspace) buildIndexes() {
+	w.imagesByName, w.slots = map[string]*Image{}, map[string]*yamltree.Node{}
 	for _, img := range slices.Backward(w.Images) {
-		w.byName[img.Name] = img
+		w.imagesByName[img.Name] = img
 	}
 	for _, slot := range slices.Backward(w.baseImages) {
 		w.slots[slot.Get("name").Value] = slot
 	}
 }
 
-// openImage reads the image definition in a directory.
+// openImage loads the image definition at the path name and adds the image, whose directory is dir.
 func (w *Workspace) openImage(name, dir string) {
-	if root, file, ok := w.load(name); ok {
+	if root, file, ok := w.loadYAML(name); ok {
 		w.addImage(root, file, dir)
 	} else {
 		w.unreadable = true
@@ -170,17 +172,18 @@ func (w *Workspace) checkNames() {
 	var names []Arg
 	for _, img := range w.Images {
 		if img.Name != "" {
-			names = append(names, img.name())
+			names = append(names, img.nameArg())
 		}
 	}
-	f.unique(names, "two images are named `%s`", "give one of them another name: it starts every slug")
-	w.report.Add(f.found...)
+	f.checkUnique(names, "two images are named `%s`", "give one of them another name: it starts every slug")
+	w.report.Add(f.diags...)
 	for _, arg := range w.Settings.ExportImages {
-		w.find(arg, CodeExportImage, " in `export.images`")
+		w.findOrReport(arg, CodeExportImage, " in `export.images`")
 	}
 }
 
-func (i *Image) name() Arg { return word(i.node.Get("name")) }
+// nameArg returns the name of the image with its source position.
+func (i *Image) nameArg() Arg { return scalarArg(i.node.Get("name")) }
 
 // Close releases the root directory.
 func (w *Workspace) Close() { _ = w.root.Close() }
@@ -210,22 +213,24 @@ func (w *Workspace) Toolchains() *yamltree.Node { return w.toolchains }
 func (w *Workspace) Slot(name string) *yamltree.Node { return w.slots[name] }
 
 // Image returns the image with a name, or nil.
-func (w *Workspace) Image(name string) *Image { return w.byName[name] }
+func (w *Workspace) Image(name string) *Image { return w.imagesByName[name] }
 
 // FindImage returns the image that an argument names. If there is none, it reports that and returns nil.
-func (w *Workspace) FindImage(arg Arg) *Image { return w.find(arg, CodeUnknownName, "") }
+func (w *Workspace) FindImage(arg Arg) *Image { return w.findOrReport(arg, CodeUnknownName, "") }
 
-func (w *Workspace) find(arg Arg, code diag.Code, purpose string) *Image {
+// findOrReport returns the image that arg names, or nil. For an unknown name it reports an error with code and with
+// suffix after the message, unless the name may belong to an image that could not be read.
+func (w *Workspace) findOrReport(arg Arg, code diag.Code, suffix string) *Image {
 	img := w.Image(arg.Value)
 	if img == nil && !w.unreadable {
-		help := diag.Suggest(arg.Value, w.names(), "`tailor list` lists the images")
-		w.report.Add(diag.New(code, arg.Span, "unknown image `"+arg.Value+"`"+purpose, help))
+		help := diag.Suggest(arg.Value, w.imageNames(), "`tailor list` lists the images")
+		w.report.Add(diag.New(code, arg.Span, "unknown image `"+arg.Value+"`"+suffix, help))
 	}
 	return img
 }
 
-// names returns the names of all images in order.
-func (w *Workspace) names() []string {
+// imageNames returns the names of all images in order.
+func (w *Workspace) imageNames() []string {
 	out := make([]string, 0, len(w.Images))
 	for _, img := range w.Images {
 		out = append(out, img.Name)
@@ -236,8 +241,9 @@ func (w *Workspace) names() []string {
 // Context returns the context that the workspace was opened with.
 func (w *Workspace) Context() context.Context { return w.ctx }
 
-// each calls do for each i below n, on all processors. It returns false if the context has ended.
-func (w *Workspace) each(phase string, n int, do func(worker, i int)) bool {
+// parallelEach calls do for each i below n, on all processors. phase names the work in progress reports. If the context
+// has ended, it reports an error and returns false.
+func (w *Workspace) parallelEach(phase string, n int, do func(worker, i int)) bool {
 	err := work.Each(w.Context(), phase, n, runtime.GOMAXPROCS(0), do)
 	if err != nil {
 		w.report.Add(diag.Diagnostic{Message: err.Error()})

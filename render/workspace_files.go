@@ -16,26 +16,26 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// files reads the files of a workspace. It reads each YAML file once, and remembers which directories were searched.
-// The root keeps all paths inside the workspace, also symbolic links.
+// files reads the files of a workspace. It reads and parses each YAML file once, and records which directories were
+// searched. Its root keeps all paths inside the workspace, including the targets of symbolic links.
 type files struct {
 	fs.FS // root
 
 	root     view.Root
-	byPath   map[string]*document
-	included map[view.ID]*document // included files, each once
-	searched map[string]bool       // searched directories; false if only for an image.yaml
+	byPath   map[string]*cachedFile
+	included map[view.ID]*cachedFile // included files by identity, to detect links
+	searched map[string]bool         // directories: true if listed, false if only probed for image.yaml
 }
 
-// document is a file of the workspace.
-type document struct {
+// cachedFile is the result of reading one file of the workspace.
+type cachedFile struct {
 	file  *source.File
-	parse func() (*yamltree.Node, []diag.Diagnostic) // of a file that could be read, once
+	parse func() (*yamltree.Node, []diag.Diagnostic) // memoized; meaningful only if err is nil
 	info  fs.FileInfo
 	err   error // the file could not be read
 }
 
-// ReadDir lists a directory.
+// ReadDir lists a directory and records it as an input.
 func (f *files) ReadDir(name string) ([]fs.DirEntry, error) {
 	f.searched[name] = true
 	return f.root.ReadDir(name)
@@ -44,21 +44,21 @@ func (f *files) ReadDir(name string) ([]fs.DirEntry, error) {
 // Stat follows links inside of the workspace.
 func (f *files) Stat(name string) (fs.FileInfo, error) { return f.root.Stat(name) }
 
-// load returns the file at a path from the root.
-func (f *files) load(name string) *document {
+// load returns the file at name, a path from the root, and reads it on first use. A read error is stored in the result.
+func (f *files) load(name string) *cachedFile {
 	name = path.Clean(name)
 	doc := f.byPath[name]
 	if doc == nil {
 		raw, info, err := f.read(name)
-		doc = &document{file: source.New(name, raw), info: info, err: err}
+		doc = &cachedFile{file: source.New(name, raw), info: info, err: err}
 		doc.parse = sync.OnceValues(func() (*yamltree.Node, []diag.Diagnostic) { return yamltree.Parse(doc.file) })
 		f.byPath[name] = doc
 	}
 	return doc
 }
 
-// include is load for included files. Two paths that lead to one file, through a link, return the same document.
-func (f *files) include(name string) *document {
+// loadIncluded works like load, but returns the same result for all paths that lead to one file through links.
+func (f *files) loadIncluded(name string) *cachedFile {
 	doc := f.load(name)
 	if doc.err != nil {
 		return doc
@@ -68,7 +68,8 @@ func (f *files) include(name string) *document {
 	return f.included[id]
 }
 
-// read reads up to one byte more than a file may have, so that the parser can report the size.
+// read reads a regular file without caching it. It reads up to one byte more than [yamltree.MaxFile], so that the
+// parser can report a file that is too large.
 func (f *files) read(name string) ([]byte, fs.FileInfo, error) {
 	file, err := f.root.Open(name)
 	if err != nil {
@@ -98,8 +99,8 @@ func readFault(name string, err error) diag.Diagnostic {
 	return diag.New(CodeRead, source.NewPath(name).Whole(), fmt.Sprintf("cannot read `%s`: %s", name, cause), help)
 }
 
-// load returns the tree of a file. ok is false after an error, which it reports.
-func (w *Workspace) load(name string) (root *yamltree.Node, file *source.File, ok bool) {
+// loadYAML reads and parses the file at name, a path from the root, and reports its faults. ok is false after an error.
+func (w *Workspace) loadYAML(name string) (root *yamltree.Node, file *source.File, ok bool) {
 	doc := w.files.load(name)
 	if doc.err != nil {
 		w.report.Add(readFault(name, doc.err))
@@ -126,9 +127,9 @@ func (f *files) File(name string) *source.File {
 	return nil
 }
 
-// Inputs returns the files that were read and the directories that were searched so far, sorted, as paths from the
-// root. The result of a run can change only if one of them changes. candidates are directories without an image.yaml,
-// which count only if one appears.
+// Inputs returns the files that were read and the directories that were listed so far, sorted, as paths from the root.
+// The result of a run can change only if one of them changes. candidates are directories that were only probed for an
+// image.yaml; they affect the result only if one appears.
 func (f *files) Inputs() (files, dirs, candidates []string) {
 	for name, doc := range f.byPath {
 		if doc.err == nil {

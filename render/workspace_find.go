@@ -34,7 +34,7 @@ func Find(dir string) (Place, error) {
 	if place := placeIn(abs, layout.Image); place.Dir != "" {
 		return place, nil
 	}
-	return Place{}, withNearMarker(abs,
+	return Place{}, withRenameHelp(abs,
 		noWorkspace("no workspace found: no `tailor.yaml` here or in a parent directory, no `image.yaml` here"))
 }
 
@@ -46,7 +46,7 @@ func FindNamed(dir string, arg Arg) (Place, error) {
 	}
 	info, err := os.Stat(target)
 	if err != nil {
-		return Place{}, noManifest(arg, "cannot read `"+arg.Value+"`: "+diag.Cause(err))
+		return Place{}, badWorkspaceArg(arg, "cannot read `"+arg.Value+"`: "+diag.Cause(err))
 	}
 	if !info.IsDir() {
 		return placeIn(filepath.Dir(target), filepath.Base(target)), nil
@@ -54,7 +54,7 @@ func FindNamed(dir string, arg Arg) (Place, error) {
 	if place := placeIn(target, layout.Workspace, layout.Image); place.Dir != "" {
 		return place, nil
 	}
-	return Place{}, withNearMarker(target, noManifest(arg, "`"+arg.Value+"` has no `tailor.yaml` and no `image.yaml`"))
+	return Place{}, withRenameHelp(target, badWorkspaceArg(arg, "`"+arg.Value+"` has no `tailor.yaml` and no `image.yaml`"))
 }
 
 // placeIn returns the Place for the first marker that exists in a directory, or the zero Place.
@@ -73,7 +73,8 @@ func noWorkspace(message string) *diag.Diagnostic {
 	return &d
 }
 
-func noManifest(arg Arg, message string) *diag.Diagnostic {
+// badWorkspaceArg returns the error for an argument of `--manifest` that names no workspace.
+func badWorkspaceArg(arg Arg, message string) *diag.Diagnostic {
 	d := diag.New(CodeNoWorkspace, arg.Span, message,
 		"name a `tailor.yaml`, an `image.yaml`, or a directory with one of them")
 	return &d

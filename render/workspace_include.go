@@ -13,10 +13,11 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// include reads an included file, for [directives.Includer]. id is the path of the file, or "" if it cannot be used.
-func (i *Image) include(directive string, n *yamltree.Node) (id string, root *yamltree.Node, _ []diag.Diagnostic) {
+// loadInclude loads the file that n, the argument of directive, names. It is the Load function of the image's
+// [directives.Includer]. id is the path of the file, or "" if the file cannot be used.
+func (i *Image) loadInclude(directive string, n *yamltree.Node) (id string, root *yamltree.Node, _ []diag.Diagnostic) {
 	name := path.Join(i.Dir, n.Value)
-	doc := i.w.include(name)
+	doc := i.w.loadIncluded(name)
 	f := faults{merged: true}
 	switch {
 	case path.IsAbs(n.Value) || strings.Contains(n.Value, `\`):
@@ -26,27 +27,28 @@ func (i *Image) include(directive string, n *yamltree.Node) (id string, root *ya
 		f.fail(CodeIncludeEscape, n, "`"+n.Value+"` is outside the workspace",
 			"move the file into the workspace: links that leave it are not followed")
 	case errors.Is(doc.err, fs.ErrNotExist):
-		f.fail(CodeIncludeTarget, n, "the file `"+name+"` does not exist", i.w.missingHelp(n, name))
+		f.fail(CodeIncludeTarget, n, "the file `"+name+"` does not exist", i.w.missingIncludeHelp(n, name))
 	case doc.err != nil:
 		f.fail(CodeRead, n, "cannot include `"+n.Value+"`: "+diag.Cause(doc.err), "name a YAML file that can be read")
 	case directive == directives.KeyText:
 		id = doc.file.Path
-		root, f.found = yamltree.Text(doc.file)
-	case doc.isText():
+		root, f.diags = yamltree.Text(doc.file)
+	case doc.looksLikePlainText():
 		f.fail(CodeIncludeText, n, "`"+n.Value+"` holds text, not YAML", "did you mean `$text: "+n.Value+"`?")
 	default:
 		id = doc.file.Path
-		root, f.found = doc.parse()
+		root, f.diags = doc.parse()
 		if params := root.Get(directives.KeyParams); params != nil {
-			f.section("params", params, i)
+			f.checkSection("params", params, i)
 		}
 	}
-	return id, root, f.found
+	return id, root, f.diags
 }
 
-// isText reports whether a file is probably text and not YAML: it is not valid YAML and not called so, or YAML would
-// join its lines or, in a file that is not called YAML, leave out those that begin with `#`.
-func (d *document) isText() bool {
+// looksLikePlainText reports whether the file is probably plain text and not YAML. That is so if it fails to parse and
+// has no YAML or JSON extension, or if it parses as one plain scalar of several lines, which YAML would join. Without
+// such an extension, lines that begin with `#` count as lines too, because YAML would drop them.
+func (d *cachedFile) looksLikePlainText() bool {
 	root, faults := d.parse()
 	isYAML := layout.IsYAML(d.file.Path) || path.Ext(d.file.Path) == ".json"
 	if hasError(faults) {
@@ -62,8 +64,9 @@ func (d *document) isText() bool {
 	return strings.Contains(text, "\n") && !strings.ContainsAny(text[:1], `|>"'`)
 }
 
-// missingHelp returns the help about an include of a missing file.
-func (w *Workspace) missingHelp(n *yamltree.Node, name string) string {
+// missingIncludeHelp returns the help for the include path n, whose file does not exist. name is the same path from the
+// root.
+func (w *Workspace) missingIncludeHelp(n *yamltree.Node, name string) string {
 	near := NearFile(w.files, n.Value, name)
 	named := template.Is(n.Span.Text()) // the path has names
 	switch {

@@ -17,55 +17,57 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// members returns the directories of all images, sorted: those in `images.members`, by default every directory below
-// the root with an image.yaml, without those in `images.exclude` and those that a sparse checkout hides.
-func (w *Workspace) members(images *yamltree.Node, f *faults) []string {
-	members := f.words(images.Get("members"), "members")
-	var dirs, others []string
+// memberDirs returns the sorted directories of all images: those in `images.members`, by default every direct
+// subdirectory of the root with an image.yaml. It omits those in `images.exclude` and those that a sparse checkout
+// hides. images is the `images` map of tailor.yaml.
+func (w *Workspace) memberDirs(images *yamltree.Node, f *faults) []string {
+	members := f.stringList(images.Get("members"), "members")
+	var dirs, nonImages []string
 	if members == nil {
 		members = []Arg{{Value: "*"}}
-		others = append(others, ".")
+		nonImages = append(nonImages, ".")
 	}
 	checkout := revision.NewWorkTree(w.Context(), w.Dir()) // asks git only about a missing file
 	for _, m := range members {
 		dir := layout.MemberDir(m.Value)
 		switch {
-		case !f.isInside(m):
+		case !f.expectLocalGlob(m):
 		case strings.ContainsAny(dir, `*?[{`):
-			with, without := w.matching(dir)
-			dirs, others = append(dirs, with...), append(others, without...)
+			with, without := w.globMembers(dir)
+			dirs, nonImages = append(dirs, with...), append(nonImages, without...)
 			if len(with)+len(without) == 0 && !m.Span.IsZero() {
-				f.idleMember(m, "this pattern matches nothing", diag.Nearest(dir, w.siblingPatterns(dir)))
+				f.warnUnmatchedEntry(m, "this pattern matches nothing", diag.Nearest(dir, w.siblingPatterns(dir)))
 			}
 		case checkout.Hides(WithoutLinks(path.Join(w.Dir(), dir, layout.Image))) && !w.hasImage(dir):
-		case w.isMember(m, dir, f):
+		case w.expectMember(m, dir, f):
 			dirs = append(dirs, dir)
 		}
 	}
 	slices.Sort(dirs)
 	dirs = slices.Compact(dirs)
-	isExcluded := w.exclusions(images, dirs, others, f)
-	for _, dir := range slices.DeleteFunc(others, isExcluded) {
-		f.add(w.nearImage(dir)...)
+	isExcluded := w.decodeExclude(images, dirs, nonImages, f)
+	for _, dir := range slices.DeleteFunc(nonImages, isExcluded) {
+		f.add(w.overlookedImage(dir)...)
 	}
 	return slices.DeleteFunc(dirs, isExcluded)
 }
 
-// exclusions reads `images.exclude`, and returns whether it has a directory. dirs are the directories of images, and
-// others the other names that `images.members` matches.
-func (w *Workspace) exclusions(images *yamltree.Node, dirs, others []string, f *faults) func(dir string) bool {
+// decodeExclude decodes `images.exclude` and returns a function that reports whether a directory is excluded. It warns
+// about entries that exclude no image. dirs are the directories of images, and nonImages the other paths that
+// `images.members` matches.
+func (w *Workspace) decodeExclude(images *yamltree.Node, dirs, nonImages []string, f *faults) func(dir string) bool {
 	excluded := map[string]bool{}
-	for _, m := range f.words(images.Get("exclude"), "exclude") {
-		if !f.isInside(m) {
+	for _, m := range f.stringList(images.Get("exclude"), "exclude") {
+		if !f.expectLocalGlob(m) {
 			continue
 		}
-		found := slices.DeleteFunc(slices.Concat(dirs, others), func(dir string) bool {
+		found := slices.DeleteFunc(slices.Concat(dirs, nonImages), func(dir string) bool {
 			return !layout.Matches(m.Value, dir)
 		})
 		name := layout.MemberDir(m.Value)
-		namesakes := slices.DeleteFunc(slices.Clone(dirs), func(dir string) bool { return path.Base(dir) != name })
-		if len(found) == 0 && w.original { // it excludes by the last name of a directory
-			found = namesakes
+		sameBaseName := slices.DeleteFunc(slices.Clone(dirs), func(dir string) bool { return path.Base(dir) != name })
+		if len(found) == 0 && w.forOriginal { // the original tailor matches the base name of a directory
+			found = sameBaseName
 		}
 		for _, dir := range found {
 			excluded[dir] = true
@@ -74,21 +76,21 @@ func (w *Workspace) exclusions(images *yamltree.Node, dirs, others []string, f *
 		const idle = "this excludes no image"
 		switch {
 		case !slices.Contains(dirs, name) && slices.ContainsFunc(dirs, isBelow):
-			f.idleMember(m, idle, name+"/**")
+			f.warnUnmatchedEntry(m, idle, name+"/**")
 		case len(found) > 0:
-		case len(namesakes) > 0:
-			f.idleMember(m, idle, namesakes[0])
+		case len(sameBaseName) > 0:
+			f.warnUnmatchedEntry(m, idle, sameBaseName[0])
 		default:
-			f.idleMember(m, idle, diag.Nearest(name, dirs))
+			f.warnUnmatchedEntry(m, idle, diag.Nearest(name, dirs))
 		}
 	}
 	return func(dir string) bool { return excluded[dir] }
 }
 
-// matching returns the directories with an image.yaml that a pattern matches, and its other matches. It follows links
-// inside the workspace, but not for `**`. It reports directories that cannot be read, because they may have an image,
-// and broken links called image.yaml.
-func (w *Workspace) matching(pattern string) (images, others []string) {
+// globMembers returns the directories with an image.yaml that a pattern matches, and its other matches. It follows
+// links inside the workspace, but not for `**`. It reports directories that cannot be read, because they may have an
+// image, and broken links called image.yaml.
+func (w *Workspace) globMembers(pattern string) (images, others []string) {
 	var options []doublestar.GlobOption
 	if strings.Contains(pattern, "**") {
 		options = append(options, doublestar.WithNoFollow())
@@ -98,7 +100,7 @@ func (w *Workspace) matching(pattern string) (images, others []string) {
 		w.report.Add(readFault(pattern, err))
 	}
 	for _, dir := range found {
-		if layout.IsHidden(dir) && !layout.IsHidden(pattern) || w.isOutput(dir) {
+		if layout.IsHidden(dir) && !layout.IsHidden(pattern) || w.inOutputDir(dir) {
 			continue
 		}
 		if w.hasImage(dir) {
@@ -110,7 +112,7 @@ func (w *Workspace) matching(pattern string) (images, others []string) {
 	return images, others
 }
 
-// hasImage reports whether a directory has an image.yaml.
+// hasImage reports whether dir has an image.yaml, and records dir as searched.
 func (w *Workspace) hasImage(dir string) bool {
 	if info, err := w.root.Stat(dir); err == nil && info.IsDir() {
 		w.searched[dir] = w.searched[dir] || false
@@ -123,9 +125,9 @@ func (w *Workspace) hasImage(dir string) bool {
 	return err == nil
 }
 
-// isOutput reports whether a directory is inside an output directory. A copy of an image definition there is not an
-// image. Output directories that also have sources do not count.
-func (w *Workspace) isOutput(dir string) bool {
+// inOutputDir reports whether dir is an output directory or inside one, where a copy of an image definition is not an
+// image. An output directory has a manifest and no image.yaml of its own.
+func (w *Workspace) inOutputDir(dir string) bool {
 	for ; dir != "."; dir = path.Dir(dir) {
 		_, manifest := w.root.Lstat(path.Join(dir, OutputManifest))
 		_, image := w.root.Lstat(path.Join(dir, layout.Image))
@@ -139,8 +141,9 @@ func (w *Workspace) isOutput(dir string) bool {
 // OutputManifest is the name of the manifest in an output directory.
 const OutputManifest = ".tailor-manifest.json"
 
-// isMember reports whether a directory in `images.members` has an image. If not, it adds an error.
-func (w *Workspace) isMember(m Arg, dir string, f *faults) bool {
+// expectMember reports whether dir, which the entry m of `images.members` names, has an image.yaml. If not, it adds an
+// error to f.
+func (w *Workspace) expectMember(m Arg, dir string, f *faults) bool {
 	_, err := w.Stat(path.Join(dir, layout.Image))
 	switch {
 	case err == nil:
@@ -151,7 +154,7 @@ func (w *Workspace) isMember(m Arg, dir string, f *faults) bool {
 		}
 		slices.Sort(found)
 		help := diag.Suggest(dir, found, "name a directory with an `image.yaml`, or remove the entry")
-		if other := nearName(w.FS, dir, layout.Image); other != "" {
+		if other := findMisnamed(w.FS, dir, layout.Image); other != "" {
 			help = renameHelp(other, layout.Image)
 		}
 		f.failAt(CodeNoMember, m.Span, "`"+m.Value+"` is not an image: `"+path.Join(dir, layout.Image)+"` does not exist",
@@ -163,17 +166,17 @@ func (w *Workspace) isMember(m Arg, dir string, f *faults) bool {
 	return err == nil
 }
 
-// isInside reports whether a path or pattern is valid and stays in the workspace. If not, it adds an error.
-func (f *faults) isInside(m Arg) bool {
+// expectLocalGlob reports whether m is a valid path or glob inside the workspace. If not, it adds an error.
+func (f *faults) expectLocalGlob(m Arg) bool {
 	if dir := layout.MemberDir(m.Value); path.IsAbs(dir) || dir == ".." || strings.HasPrefix(dir, "../") {
 		f.failAt(CodeBadPattern, m.Span, "`"+m.Value+"` is outside the workspace", "write a path below the root")
 		return false
 	}
-	return f.isPattern(m)
+	return f.expectGlob(m)
 }
 
-// isPattern reports whether a pattern is valid and can be searched in time. If not, it adds an error.
-func (f *faults) isPattern(m Arg) bool {
+// expectGlob reports whether m is a valid glob within the limits of [WidePattern]. If not, it adds an error.
+func (f *faults) expectGlob(m Arg) bool {
 	if !doublestar.ValidatePattern(m.Value) {
 		f.failAt(CodeBadPattern, m.Span, "`"+m.Value+"` is not a valid pattern", "close every `[` and `{`, or remove them")
 		return false
@@ -185,7 +188,8 @@ func (f *faults) isPattern(m Arg) bool {
 	return wide == nil
 }
 
-// WidePattern returns the error about a pattern whose search would take too long, or nil.
+// WidePattern returns an error if the glob m would take too long to search, because it has too many `**` or too many
+// `{...}` alternatives. Otherwise it returns nil.
 func WidePattern(m Arg) *diag.Diagnostic {
 	const mostStars, mostAlternatives = 2, 1000
 	fault := func(what, help string) *diag.Diagnostic {

@@ -11,12 +11,12 @@ import (
 	"tailor/internal/view"
 )
 
-// Escapes reports whether an os.Root refused to leave the root.
+// Escapes reports whether err is the error of an os.Root for a path that leaves the root.
 func Escapes(err error) bool { return view.Escapes(err) }
 
-// NearFile returns the path of a file whose name, or one directory above it, is misspelled in the path of a missing
-// file. It returns "" if there is none. written is the path in the file of the user, and name is the same path from the
-// root.
+// NearFile suggests a correction for the path of a missing file: it returns written with one misspelled file or
+// directory name replaced so that the file exists, or "". written is the path as the user wrote it, and name is the
+// same path from the root.
 func NearFile(root fs.FS, written, name string) string {
 	for below := ""; ; name = path.Dir(name) {
 		dir, missing := path.Split(name)

@@ -1,12 +1,12 @@
 // Package checks compares rendered configs with the rules under `checks:`.
 //
-// A [Rule] is a pattern and a [Test] of the values that it names: [Require], [Unique], [Refs], [Values.Test] or
-// [Fits]. [Config.Check] reports what breaks the rules, at the place that set the value:
+// A [Rule] is a pattern and a [Test] of the values that the pattern matches: [Require], [Unique], [Refs], [Values.Test]
+// or [Fits]. [Config.Check] reports what breaks the rules, at the place that set the value:
 //
 //	rule := &checks.Rule{At: pattern, Span: place, Test: checks.Unique}
 //	faults := checks.Config{Tree: config, Home: configKey}.Check(ctx, rule)
 //
-// The package knows no workspace and no cell. docs/reference/checks.md describes the rules.
+// The package does not depend on workspaces or cells. docs/reference/checks.md describes the rules.
 package checks
 
 import (
@@ -32,20 +32,21 @@ const (
 	CodeIdle diag.Code = "T0435"
 	// CodeValue is a value that `values` does not allow.
 	CodeValue diag.Code = "T0436"
-	// CodeTooMany says that the checks of a config were not finished.
+	// CodeTooMany says that the checks of a config stopped early, because they found too many faults.
 	CodeTooMany diag.Code = "T0437"
 )
 
 // Rule is a rule of `checks:`. It may check configs concurrently.
 type Rule struct {
-	At   yamltree.Path
-	Span source.Span // of the pattern
+	At   yamltree.Path // the pattern, relative to `config`
+	Span source.Span   // of the pattern
 	Test Test
-	// File is the path of a schema as it is written, in place of a pattern. Set Schema before the first check.
+	// File is the path of a schema as it is written, for a rule that has a schema instead of a pattern. The caller must
+	// load it into Schema before the first check.
 	File   string
 	Schema *configschema.Schema
 
-	used atomic.Bool // the pattern matched in some config
+	matched atomic.Bool // the pattern matched in some config; Require and Fits always set it
 }
 
 // Test checks the values of a config that a rule matches.
@@ -53,11 +54,11 @@ type Test func(c Config, r *Rule) []diag.Diagnostic
 
 // Config is the config to check.
 type Config struct {
-	// Tree is the config, names filled in.
+	// Tree is the merged config, with `${...}` filled in.
 	Tree *yamltree.Node
-	// Home is the place of `config:`.
+	// Home is the span of the key `config:`. Faults without a better location point at it.
 	Home source.Span
-	// Reason returns when the file of a node applies, such as `edition=pro`.
+	// Reason returns the condition under which the file of a node applies, such as `edition=pro`.
 	Reason func(*yamltree.Node) string
 	// Unset returns the `$unset` that removed the value at a path, or nil.
 	Unset func(yamltree.Path) *yamltree.Node
@@ -66,7 +67,8 @@ type Config struct {
 // maxFaults is the most faults that are reported for one config. A Test stops when it has found more.
 const maxFaults = 100
 
-// Check returns the faults of a config, rule by rule. It starts no rule after ctx has ended.
+// Check applies rules in order and returns their faults, at most maxFaults and then one that says so. It starts no rule
+// after ctx is done.
 func (c Config) Check(ctx context.Context, rules ...*Rule) []diag.Diagnostic {
 	var found []diag.Diagnostic
 	for _, r := range rules {
@@ -86,7 +88,7 @@ func (c Config) Check(ctx context.Context, rules ...*Rule) []diag.Diagnostic {
 func Idle(rules []*Rule) []diag.Diagnostic {
 	var out []diag.Diagnostic
 	for _, r := range rules {
-		if !r.used.Load() {
+		if !r.matched.Load() {
 			d := diag.New(CodeIdle, r.Span, "this rule checks nothing: no config has a value at `"+r.At.String()+"`",
 				"correct the pattern, or remove the rule")
 			d.Severity = diag.Warning
@@ -96,15 +98,16 @@ func Idle(rules []*Rule) []diag.Diagnostic {
 	return out
 }
 
-// each calls visit for the values that the rule matches.
-func (r *Rule) each(c Config, visit func(path yamltree.Path, n *yamltree.Node)) {
+// eachMatch calls visit for each value of c that the pattern matches, and marks the rule as matched if there is one.
+func (r *Rule) eachMatch(c Config, visit func(path yamltree.Path, n *yamltree.Node)) {
 	r.At.Each(c.Tree, func(path yamltree.Path, n *yamltree.Node) {
-		r.used.Store(true)
+		r.matched.Store(true)
 		visit(path, n)
 	})
 }
 
-// label makes a label at the value of a path. It says why the value is there.
+// label returns a label at n, the value at path. It appends the condition under which n's file applies to text, as in
+// "first here (edition=pro)".
 func (c Config) label(path yamltree.Path, n *yamltree.Node, text string) diag.Label {
 	if why := c.Reason(n); why != "" {
 		text = strings.TrimSpace(text + " (" + why + ")")
@@ -113,12 +116,12 @@ func (c Config) label(path yamltree.Path, n *yamltree.Node, text string) diag.La
 	if len(path) == 0 || n.Span.File == nil {
 		return at
 	}
-	at.Span, at.Via = n.Shown(c.key(path)), n.Via.Sites()
+	at.Span, at.Via = n.Shown(c.keyAt(path)), n.Via.Sites()
 	return at
 }
 
-// key returns the key of the value at a path. Items and the config itself have none.
-func (c Config) key(path yamltree.Path) *yamltree.Key {
+// keyAt returns the key of the value at a path. Items and the config itself have none.
+func (c Config) keyAt(path yamltree.Path) *yamltree.Key {
 	last := len(path) - 1
 	if last < 0 || path[last].Index >= 0 {
 		return nil
@@ -127,8 +130,8 @@ func (c Config) key(path yamltree.Path) *yamltree.Key {
 	return parent.Entries[parent.Index(path[last].Key)].Key
 }
 
-// spelled returns the text of a path from `config`, with `[*]` for indexes, so that a fault is the same wherever the
-// item stands.
-func spelled(path yamltree.Path) string {
+// displayPath formats path for messages, as in `config.os.users[*].name`. Indexes become `[*]`, so that a fault is the
+// same at any position of the item.
+func displayPath(path yamltree.Path) string {
 	return append(yamltree.Path{}.Key("config"), path.General()...).String()
 }

@@ -13,7 +13,7 @@ import (
 // Require reports missing and null values. Wildcards match only what exists. A key or an index that is written out must
 // exist.
 func Require(c Config, r *Rule) []diag.Diagnostic {
-	r.used.Store(true) // a missing value is an error, so the rule is not idle
+	r.matched.Store(true) // a missing value is an error, so the rule is not idle
 	var out []diag.Diagnostic
 	steps := r.At
 	for i, want := range steps {
@@ -22,48 +22,52 @@ func Require(c Config, r *Rule) []diag.Diagnostic {
 		}
 		optional := i > 0 && steps[i-1].Wild == yamltree.Deep
 		r.At[:i].Each(c.Tree, func(path yamltree.Path, n *yamltree.Node) {
-			if len(out) > maxFaults || has(n, want) || optional && n.Kind != holder(want) {
+			if len(out) > maxFaults || hasStep(n, want) || optional && n.Kind != containerKind(want) {
 				return
 			}
-			out = append(out, c.missing(r, path, n, want))
+			out = append(out, c.missingFault(r, path, n, want))
 		})
 	}
 	r.At.Each(c.Tree, func(path yamltree.Path, n *yamltree.Node) {
 		if n.IsNull() && len(out) <= maxFaults {
-			out = append(out, c.null(r, path, n))
+			out = append(out, c.nullFault(r, path, n))
 		}
 	})
 	return out
 }
 
-// holder returns the kind of value that must have a step. `**` also matches values of other kinds.
-func holder(s yamltree.Step) yamltree.Kind {
+// containerKind returns the kind of value that s can step into: a list for an index, a map for a key. After `**`, which
+// also matches other kinds, only values of this kind must have the step.
+func containerKind(s yamltree.Step) yamltree.Kind {
 	if s.Index >= 0 {
 		return yamltree.List
 	}
 	return yamltree.Map
 }
 
-func has(n *yamltree.Node, s yamltree.Step) bool {
+// hasStep reports whether n has the key or the index s.
+func hasStep(n *yamltree.Node, s yamltree.Step) bool {
 	return s.Index < 0 && n.Index(s.Key) >= 0 || s.Index >= 0 && s.Index < len(n.Items)
 }
 
-func (c Config) null(r *Rule, path yamltree.Path, n *yamltree.Node) diag.Diagnostic {
+// nullFault returns the fault for n, a null at path where r requires a value.
+func (c Config) nullFault(r *Rule, path yamltree.Path, n *yamltree.Node) diag.Diagnostic {
 	return diag.Diagnostic{
-		Code: CodeMissing, Path: spelled(path), Message: "`" + spelled(path) + "` is null", Help: "give it a value",
+		Code: CodeMissing, Path: displayPath(path), Message: "`" + displayPath(path) + "` is null", Help: "give it a value",
 		Labels: []diag.Label{c.label(path, n, ""), {Span: r.Span, Text: "required here"}},
 	}
 }
 
-func (c Config) missing(r *Rule, path yamltree.Path, n *yamltree.Node, want yamltree.Step) diag.Diagnostic {
+// missingFault returns the fault for n, the value at path, which lacks the key or index want that r requires.
+func (c Config) missingFault(r *Rule, path yamltree.Path, n *yamltree.Node, want yamltree.Step) diag.Diagnostic {
 	if n.IsNull() {
-		return c.null(r, path, n)
+		return c.nullFault(r, path, n)
 	}
 	step := want.Below("")
-	name := want.Below(spelled(path))
+	name := want.Below(displayPath(path))
 	d := diag.Diagnostic{Code: CodeMissing, Path: name, Message: "`" + name + "` is missing", Help: "add it"}
 	text := "it has no `" + step + "`"
-	if kind := holder(want); n.Kind != kind {
+	if kind := containerKind(want); n.Kind != kind {
 		text = "this is " + directives.Shown(n)
 		d.Help = "write a " + kind.String() + " that has it"
 	} else if near := diag.Nearest(want.Key, n.Keys()); near != "" {
@@ -79,24 +83,24 @@ func (c Config) missing(r *Rule, path yamltree.Path, n *yamltree.Node, want yaml
 
 // Unique reports values that are equal to an earlier one. Nulls may repeat.
 func Unique(c Config, r *Rule) []diag.Diagnostic {
-	type place struct {
+	type occurrence struct {
 		path yamltree.Path
 		node *yamltree.Node
 	}
 	var out []diag.Diagnostic
-	seen := map[string]place{} // by the data
-	r.each(c, func(path yamltree.Path, n *yamltree.Node) {
+	seen := map[string]occurrence{} // by the encoded value
+	r.eachMatch(c, func(path yamltree.Path, n *yamltree.Node) {
 		if n.IsNull() || len(out) > maxFaults {
 			return
 		}
 		data := string(yamltree.AppendData(nil, n))
 		first, ok := seen[data]
 		if !ok {
-			seen[data] = place{slices.Clone(path), n}
+			seen[data] = occurrence{slices.Clone(path), n}
 			return
 		}
 		d := diag.Diagnostic{
-			Code: CodeRepeated, Path: spelled(path),
+			Code: CodeRepeated, Path: displayPath(path),
 			Message: directives.Shown(n) + " occurs twice at `" + r.At.String() + "`",
 			Labels: []diag.Label{
 				c.label(path, n, "again here"),
@@ -113,7 +117,8 @@ func Unique(c Config, r *Rule) []diag.Diagnostic {
 	return out
 }
 
-// Refs returns a test that reports values that are not among the values at the patterns of to. Nulls are allowed.
+// Refs returns a test that reports dangling references: values that equal no scalar that the patterns in to match.
+// Nulls are allowed.
 func Refs(to []*Rule) Test {
 	return func(c Config, r *Rule) []diag.Diagnostic {
 		var names []string
@@ -127,18 +132,18 @@ func Refs(to []*Rule) Test {
 			})
 		}
 		var out []diag.Diagnostic
-		r.each(c, func(path yamltree.Path, n *yamltree.Node) {
+		r.eachMatch(c, func(path yamltree.Path, n *yamltree.Node) {
 			if len(out) > maxFaults || n.Kind == yamltree.Scalar && (n.IsNull() || known[n.Value]) {
 				return
 			}
 			d := diag.Diagnostic{
-				Code: CodeDangling, Path: spelled(path),
-				Message: directives.Shown(n) + " is not one of the values at " + either(to),
+				Code: CodeDangling, Path: displayPath(path),
+				Message: directives.Shown(n) + " is not one of the values at " + listPatterns(to),
 				Labels:  []diag.Label{c.label(path, n, ""), {Span: r.Span, Text: "checked here"}},
 				Help:    "no such value exists: add one, or remove the reference",
 			}
 			if len(names) > 0 {
-				d.Notes = []string{few(names)}
+				d.Notes = []string{knownValuesNote(names)}
 				d.Help = diag.Suggest(n.Value, names, "write one of these, or add it there")
 			}
 			out = append(out, d)
@@ -147,7 +152,8 @@ func Refs(to []*Rule) Test {
 	}
 }
 
-func either(rules []*Rule) string {
+// listPatterns joins the patterns of rules with "or", for a message.
+func listPatterns(rules []*Rule) string {
 	patterns := make([]string, len(rules))
 	for i, r := range rules {
 		patterns[i] = r.At.String()
@@ -155,32 +161,32 @@ func either(rules []*Rule) string {
 	return diag.Either(patterns)
 }
 
-// few lists names; of many only the first ones.
-func few(names []string) string {
+// knownValuesNote returns a note that lists names, or only the first ones if there are many.
+func knownValuesNote(names []string) string {
 	if len(names) == 1 {
 		return "the only value is " + diag.List(names)
 	}
-	return "the values are " + diag.Some(names, 11)
+	return "the values are " + diag.ListAtMost(names, 11)
 }
 
-// Values are the conditions of a rule under `values`. Zero fields are no condition.
+// Values holds the conditions of a rule under `values`. A zero field imposes no condition.
 type Values struct {
-	Match    *regexp.Regexp   // finds something in the text
-	OneOf    []*yamltree.Node // has an equal scalar
-	IsText   bool             // is a scalar
-	NotEmpty bool             // refuses null, an empty text, an empty list and an empty map
+	Match    *regexp.Regexp   // must match somewhere in the scalar's text
+	OneOf    []*yamltree.Node // the value must equal one of these scalars
+	IsText   bool             // the value must be a scalar
+	NotEmpty bool             // the value must not be null, "", [] or {}
 }
 
 // Test reports the values that are not allowed.
 func (v Values) Test(c Config, r *Rule) []diag.Diagnostic {
 	var out []diag.Diagnostic
-	r.each(c, func(path yamltree.Path, n *yamltree.Node) {
+	r.eachMatch(c, func(path yamltree.Path, n *yamltree.Node) {
 		if len(out) > maxFaults {
 			return
 		}
-		if message, help := v.refuse(n); message != "" {
+		if message, help := v.validate(n); message != "" {
 			out = append(out, diag.Diagnostic{
-				Code: CodeValue, Path: spelled(path), Message: "`" + spelled(path) + "` " + message, Help: help,
+				Code: CodeValue, Path: displayPath(path), Message: "`" + displayPath(path) + "` " + message, Help: help,
 				Labels: []diag.Label{c.label(path, n, ""), {Span: r.Span, Text: "checked here"}},
 			})
 		}
@@ -188,28 +194,28 @@ func (v Values) Test(c Config, r *Rule) []diag.Diagnostic {
 	return out
 }
 
-// needsText reports whether no list and no map is allowed.
-func (v Values) needsText() bool { return v.IsText || v.Match != nil || v.OneOf != nil }
+// needsScalar reports whether the conditions rule out lists and maps.
+func (v Values) needsScalar() bool { return v.IsText || v.Match != nil || v.OneOf != nil }
 
-// refuse says why a value is not allowed, and what to write. It returns "" for an allowed value.
-func (v Values) refuse(n *yamltree.Node) (message, help string) {
+// validate returns why n is not allowed, and possibly a help. message is "" if n is allowed.
+func (v Values) validate(n *yamltree.Node) (message, help string) {
 	isText := n.Kind == yamltree.Scalar && !n.IsNull()
 	switch {
 	case v.NotEmpty && (n.IsNull() || n.Value == "" && len(n.Entries)+len(n.Items) == 0):
 		return "is empty", "give it a value, or remove it"
-	case v.needsText() && n.Kind != yamltree.Scalar:
+	case v.needsScalar() && n.Kind != yamltree.Scalar:
 		return "must be a single value, not " + directives.Shown(n), "end the pattern with `.*` or `[*]` to check the items"
 	case v.Match != nil && (!isText || !v.Match.MatchString(n.Value)):
 		return "must match `" + v.Match.String() + "`, which " + directives.ShownText(n) + " does not", ""
 	case v.OneOf != nil && !slices.ContainsFunc(v.OneOf, func(one *yamltree.Node) bool { return yamltree.Equal(one, n) }):
 		names := make([]string, len(v.OneOf))
 		for i, one := range v.OneOf {
-			names[i] = written(one)
+			names[i] = scalarText(one)
 		}
-		return "must be " + diag.Either(names) + ", not " + directives.ShownText(n), diag.Suggest(written(n), names, "")
+		return "must be " + diag.Either(names) + ", not " + directives.ShownText(n), diag.Suggest(scalarText(n), names, "")
 	}
 	return "", ""
 }
 
-// written returns a scalar with its quotes, because `1` and `"1"` differ.
-func written(n *yamltree.Node) string { return strings.Trim(directives.ShownText(n), "`") }
+// scalarText returns the text of the scalar n with its quotes, because `1` and `"1"` differ.
+func scalarText(n *yamltree.Node) string { return strings.Trim(directives.ShownText(n), "`") }

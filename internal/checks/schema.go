@@ -6,25 +6,26 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// Fits reports the values that break the schema of the rule. Without one it reports nothing: whoever could not read
-// the schema has said why.
+// Fits reports the values that violate r.Schema. If that is nil, it reports nothing, because the failure to load the
+// schema was already reported.
 func Fits(c Config, r *Rule) []diag.Diagnostic {
-	r.used.Store(true)
+	r.matched.Store(true)
 	if r.Schema == nil {
 		return nil
 	}
 	violations := r.Schema.Check(c.Tree, maxFaults+1)
 	out := make([]diag.Diagnostic, len(violations))
 	for i, v := range violations {
-		out[i] = c.violated(r, v)
+		out[i] = c.violationFault(r, v)
 	}
 	return out
 }
 
-func (c Config) violated(r *Rule, v configschema.Violation) diag.Diagnostic {
+// violationFault converts v, a violation of r's schema, to a fault that points at the wrong key or value.
+func (c Config) violationFault(r *Rule, v configschema.Violation) diag.Diagnostic {
 	root, n := yamltree.Path{}.Key("config"), c.Tree.At(v.Path)
 	at := c.label(v.Path, n, "")
-	if key := c.key(v.Path); v.AtKey && key != nil && !key.Span.IsZero() {
+	if key := c.keyAt(v.Path); v.AtKey && key != nil && !key.Span.IsZero() {
 		if key.Span.File != at.Span.File { // the value comes from another file
 			at = diag.Label{}
 		}

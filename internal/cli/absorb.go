@@ -7,7 +7,7 @@ import (
 )
 
 func (s *run) absorb(ctx context.Context) error {
-	o := engine.AbsorbOptions{Files: s.names, OutputDir: s.text("output-dir"), DryRun: s.is("dry-run")}
-	o.Force = s.is("force")
-	return s.summarize(engine.Absorb(ctx, s.editOptions(), o))
+	o := engine.AbsorbOptions{Files: s.posArgs, OutputDir: s.flagValue("output-dir"), DryRun: s.isOn("dry-run")}
+	o.Force = s.isOn("force")
+	return s.printSummary(engine.Absorb(ctx, s.editOptions(), o))
 }

@@ -9,24 +9,25 @@ import (
 )
 
 func (s *run) add(ctx context.Context) error {
-	return s.summarize(engine.Add(ctx, s.editOptions(), s.names[0], s.names[1:]))
+	return s.printSummary(engine.Add(ctx, s.editOptions(), s.posArgs[0], s.posArgs[1:]))
 }
 
-// summarize prints what a command did to the sources, and what the user may run next.
-func (s *run) summarize(did *engine.Summary, found engine.Diagnostics) error {
-	if s.found = found; did == nil {
+// printSummary records the diagnostics of a command that edits sources, and prints what it did and which commands the
+// user may run next.
+func (s *run) printSummary(summary *engine.Summary, diags engine.Diagnostics) error {
+	if s.diags = diags; summary == nil {
 		return nil
 	}
-	fmt.Fprint(s.out, did.Text)
-	if len(did.Next) > 0 && !s.is("quiet") {
+	fmt.Fprint(s.out, summary.Text)
+	if len(summary.Next) > 0 && !s.isOn("quiet") {
 		var t diag.Table
-		for _, next := range did.Next {
+		for _, next := range summary.Next {
 			t.Add("  "+next.Command, next.Purpose)
 		}
 		fmt.Fprintf(s.out, "\nnext:\n%s", &t)
 	}
-	if did.Hint != "" {
-		fmt.Fprintln(s.out, "\n"+did.Hint)
+	if summary.Hint != "" {
+		fmt.Fprintln(s.out, "\n"+summary.Hint)
 	}
 	return s.out.Flush()
 }

@@ -12,18 +12,18 @@ import (
 	"tailor/render/output"
 )
 
-// advise prints the commands that make a failed check pass, in the order in which to run them. foreign is the number of
-// files that tailor did not write.
-func (s *run) advise(r *engine.Rendered, foreign int) {
-	names := map[output.State][]string{}
+// printFixSteps prints the commands that make a failed `--check` pass, in the order in which to run them. foreign is
+// the number of files that tailor did not write.
+func (s *run) printFixSteps(r *engine.Rendered, foreign int) {
+	filesByState := map[output.State][]string{}
 	for _, d := range r.Drifts {
 		if d.Question == "" {
-			names[d.State] = append(names[d.State], filepath.Join(r.Dir, d.Path))
+			filesByState[d.State] = append(filesByState[d.State], filepath.Join(r.Dir, d.Path))
 		}
 	}
-	hasQuestions, deleted := s.askQuestions(r), names[output.FileDeleted]
-	s.step("deleted", deleted, "to remove the variant too, run `"+s.forExport("absorb", deleted...)+"`")
-	if !hasQuestions && len(names[output.FileEdited])+len(names[output.BothChanged]) == 0 {
+	hasQuestions, deleted := s.printQuestions(r), filesByState[output.FileDeleted]
+	s.printStep("deleted", deleted, "to remove the variant too, run `"+s.commandForExport("absorb", deleted...)+"`")
+	if !hasQuestions && len(filesByState[output.FileEdited])+len(filesByState[output.BothChanged]) == 0 {
 		also := ""
 		if foreign > 0 {
 			also = ", and overwrites " + diag.Count(foreign, "file") + " that tailor did not write"
@@ -31,26 +31,27 @@ func (s *run) advise(r *engine.Rendered, foreign int) {
 		fmt.Fprintf(s.err, "`%s` brings it up to date%s\n", s.fixCommand(foreign > 0), also)
 		return
 	}
-	absorb := "`" + s.forExport("absorb") + "`"
-	s.step("edited", names[output.FileEdited], absorb+" carries the edits into the sources")
-	s.step("edited and out of date", names[output.BothChanged], absorb+" joins both changes")
-	s.step("out of date", slices.Concat(names[output.SourcesChanged], deleted, names[output.NeverExported]),
+	absorb := "`" + s.commandForExport("absorb") + "`"
+	s.printStep("edited", filesByState[output.FileEdited], absorb+" carries the edits into the sources")
+	s.printStep("edited and out of date", filesByState[output.BothChanged], absorb+" joins both changes")
+	s.printStep("out of date", slices.Concat(filesByState[output.SourcesChanged], deleted, filesByState[output.NeverExported]),
 		"after that, run `"+s.fixCommand(false)+"`")
 }
 
-// askQuestions prints each question of a check with a command for both answers, and reports whether there was one.
-func (s *run) askQuestions(r *engine.Rendered) bool {
-	var firsts []output.Drift
+// printQuestions prints each case in which the user must choose between an exported config and its sources, with a
+// command for either choice. It reports whether there was such a case.
+func (s *run) printQuestions(r *engine.Rendered) bool {
+	var firstByQuestion []output.Drift
 	files := map[string][]string{}
 	for _, d := range r.Drifts {
 		if d.Question != "" && files[d.Question] == nil {
-			firsts = append(firsts, d)
+			firstByQuestion = append(firstByQuestion, d)
 		}
 		files[d.Question] = append(files[d.Question], filepath.Join(r.Dir, d.Path))
 	}
-	for _, d := range firsts {
+	for _, d := range firstByQuestion {
 		all := files[d.Question]
-		forSources := s.forExport("export", append([]string{"--force"}, all...)...)
+		forSources := s.commandForExport("export", append([]string{"--force"}, all...)...)
 		if d.State == output.NoCell {
 			forSources = shell.Join(append([]string{"rm"}, all...))
 		}
@@ -58,43 +59,44 @@ func (s *run) askQuestions(r *engine.Rendered) bool {
 		if d.Text == nil {
 			subject = "deletion"
 		}
-		s.step("to decide", all, append(strings.Split(d.Question, "\n"),
-			"if the "+subject+" is right, run `"+s.forExport("absorb", append([]string{"--force"}, all...)...)+"`",
+		s.printStep("to decide", all, append(strings.Split(d.Question, "\n"),
+			"if the "+subject+" is right, run `"+s.commandForExport("absorb", append([]string{"--force"}, all...)...)+"`",
 			"if the sources are right, run `"+forSources+"`")...)
 	}
-	return len(firsts) > 0
+	return len(firstByQuestion) > 0
 }
 
-// step prints some lines of advice about files, if there are any.
-func (s *run) step(title string, files []string, lines ...string) {
+// printStep prints title and the first three files, and then lines, indented. It prints nothing if files is empty.
+func (s *run) printStep(title string, files []string, lines ...string) {
 	if len(files) == 0 {
 		return
 	}
-	fmt.Fprintf(s.err, "%s: %s\n", title, diag.Clean(diag.First(3, files)))
+	fmt.Fprintf(s.err, "%s: %s\n", title, diag.Clean(diag.JoinFirst(3, files)))
 	for _, line := range lines {
 		fmt.Fprintln(s.err, "  "+diag.Clean(line))
 	}
 }
 
-// forExport returns a command line for the workspace and the export directory of this run.
-func (s *run) forExport(command string, args ...string) string {
+// commandForExport returns the line `tailor command args...` for a shell, with the `--manifest` and `--output-dir` of
+// this run.
+func (s *run) commandForExport(command string, args ...string) string {
 	words := append([]string{"tailor", command}, args...)
 	for _, flag := range []string{"manifest", "output-dir"} {
-		if value := s.text(flag); value != "" {
+		if value := s.flagValue(flag); value != "" {
 			words = append(words, "--"+flag, value)
 		}
 	}
 	return shell.Join(words)
 }
 
-// fixCommand returns the current command without `--check`, with `--force` if necessary.
+// fixCommand returns the current command line without `--check`. If force is true, it adds `--force`.
 func (s *run) fixCommand(force bool) string {
 	words := []string{"tailor"}
 	for _, word := range s.line.words {
 		switch {
 		case !strings.HasPrefix(word, "--check"):
 			words = append(words, word)
-		case force && !s.is("force"):
+		case force && !s.isOn("force"):
 			words = append(words, "--force")
 		}
 	}

@@ -9,21 +9,21 @@ import (
 )
 
 func (s *run) affected(ctx context.Context) error {
-	effect, ok := ask(ctx, s, engine.Affected, s.compareOptions())
+	effect, ok := callEngine(ctx, s, engine.Affected, s.compareOptions())
 	if !ok {
 		return nil
 	}
 	slugs := effect.Slugs
-	if s.is("removed") {
+	if s.isOn("removed") {
 		if effect.OfFiles {
-			s.misuse(s.arg("removed").Span, "`--removed` cannot be combined with files",
+			s.usageError(s.flagArg("removed").Span, "`--removed` cannot be combined with files",
 				"leave one of the two out: only cells that exist use files")
 			return nil
 		}
 		slugs = effect.Removed
 	}
-	if s.text("format") == "json" {
-		return jsonout.Print(s.out, append([]string{}, slugs...)) // `[]` for none
+	if s.flagValue("format") == "json" {
+		return jsonout.Print(s.out, append([]string{}, slugs...)) // an empty list prints as `[]`, not as `null`
 	}
 	for _, slug := range slugs {
 		fmt.Fprintln(s.out, slug)

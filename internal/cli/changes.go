@@ -10,10 +10,10 @@ import (
 	"tailor/render/output"
 )
 
-// checked prints the summary of a check. If something differs, the last lines say what to run.
-func (s *run) checked(r *engine.Rendered) {
+// printCheckSummary prints the result of `--check`. If anything differs, it ends with the commands that fix that.
+func (s *run) printCheckSummary(r *engine.Rendered) {
 	sameData, foreign := 0, 0
-	s.count(r.Changes, func(ch *output.Change) string {
+	s.printCounts(r.Changes, func(ch *output.Change) string {
 		switch {
 		case ch.SameData:
 			sameData++
@@ -26,26 +26,27 @@ func (s *run) checked(r *engine.Rendered) {
 	if sameData > 0 {
 		fmt.Fprintf(s.err, "the same data in another layout: %s\n", diag.Count(sameData, "config"))
 	}
-	if s.differs {
-		s.advise(r, foreign)
+	if s.hasDifferences {
+		s.printFixSteps(r, foreign)
 	}
 }
 
-// wrote prints what was done. Unless all is true, it prints no summary and no unchanged files.
-func (s *run) wrote(r *engine.Rendered, all bool) {
-	if s.is("verbose") {
-		list(s.err, r.Changes, r.Dir, all)
+// printWriteSummary prints the result of a render or export: each file with `--verbose`, and then the counts. Unless
+// full is true, it omits the counts and the unchanged files.
+func (s *run) printWriteSummary(r *engine.Rendered, full bool) {
+	if s.isOn("verbose") {
+		printFileActions(s.err, r.Changes, r.Dir, full)
 	}
-	if all && !s.is("quiet") {
-		s.count(r.Changes, action, "written", "unchanged", "pruned")
+	if full && !s.isOn("quiet") {
+		s.printCounts(r.Changes, fileAction, "written", "unchanged", "pruned")
 	}
 }
 
-// count prints a line for each image, and one for the assets unless they are unchanged. Each line has the number of
-// files for each of the words, which word returns.
-func (s *run) count(changes *output.Changes, word func(*output.Change) string, words ...string) {
+// printCounts prints a row for each image, and one for the assets unless they are all unchanged. A row counts the files
+// in each of categories; classify returns the category of a file.
+func (s *run) printCounts(changes *output.Changes, classify func(*output.Change) string, categories ...string) {
 	var images []string
-	counts := map[string]map[string]int{"": {}} // by image and word
+	counts := map[string]map[string]int{"": {}} // by image ("" for assets) and category
 	for _, ch := range changes.Files {
 		if counts[ch.Image] == nil {
 			images, counts[ch.Image] = append(images, ch.Image), map[string]int{}
@@ -53,7 +54,7 @@ func (s *run) count(changes *output.Changes, word func(*output.Change) string, w
 		if ch.Status != output.Stale && ch.Status != output.EditedStale {
 			counts[ch.Image]["all"]++
 		}
-		counts[ch.Image][word(ch)]++
+		counts[ch.Image][classify(ch)]++
 	}
 	var t diag.Table
 	for _, image := range append(images, "") {
@@ -62,8 +63,8 @@ func (s *run) count(changes *output.Changes, word func(*output.Change) string, w
 		if image == "" {
 			row = []string{"assets", diag.Count(n["all"], "file")}
 		}
-		for _, w := range words {
-			if n[w] > 0 || w == "unchanged" || words[0] == "written" {
+		for _, w := range categories {
+			if n[w] > 0 || w == "unchanged" || categories[0] == "written" {
 				row = append(row, fmt.Sprintf("%d %s", n[w], w))
 			}
 		}
@@ -74,17 +75,18 @@ func (s *run) count(changes *output.Changes, word func(*output.Change) string, w
 	fmt.Fprint(s.err, &t)
 }
 
-// list prints what was done, or would be done, with each file.
-func list(to io.Writer, changes *output.Changes, dir string, all bool) {
+// printFileActions prints what was done, or would be done, with each file below dir. It skips unchanged files unless
+// withUnchanged is true.
+func printFileActions(to io.Writer, changes *output.Changes, dir string, withUnchanged bool) {
 	for _, ch := range changes.Files {
-		if ch.Status != output.Unchanged || all {
-			fmt.Fprintf(to, "%-9s  %s\n", action(ch), diag.Clean(filepath.Join(dir, ch.Path)))
+		if ch.Status != output.Unchanged || withUnchanged {
+			fmt.Fprintf(to, "%-9s  %s\n", fileAction(ch), diag.Clean(filepath.Join(dir, ch.Path)))
 		}
 	}
 }
 
-// action returns what was done, or would be done, with a file.
-func action(ch *output.Change) string {
+// fileAction returns the word for what was done with a file, such as "written", or would be done, such as "create".
+func fileAction(ch *output.Change) string {
 	switch {
 	case ch.Status == output.Unchanged:
 		return "unchanged"

@@ -14,10 +14,11 @@ const (
 	archVariable    = "TAILOR_IC_ARCH"
 )
 
-func (s *run) printCalls(ctx context.Context) error {
-	list, ok := ask(ctx, s, engine.Commands, engine.CommandOptions{
-		Format: s.text("format"), Configs: s.text("output-dir"), Images: s.text("images-dir"),
-		Program: s.imageCustomizer().Value, Extra: s.takeExtra(), Arch: os.Getenv(archVariable),
+// printICCalls runs `tailor commands`.
+func (s *run) printICCalls(ctx context.Context) error {
+	list, ok := callEngine(ctx, s, engine.Commands, engine.CommandOptions{
+		Format: s.flagValue("format"), Configs: s.flagValue("output-dir"), Images: s.flagValue("images-dir"),
+		Program: s.imageCustomizer().Value, Extra: s.cutExtraArgs(), Arch: os.Getenv(archVariable),
 	})
 	if !ok {
 		return nil
@@ -25,18 +26,19 @@ func (s *run) printCalls(ctx context.Context) error {
 	return list.Print(s.out)
 }
 
-// imageCustomizer returns the text that starts Image Customizer. It is empty if the user has named none.
+// imageCustomizer returns the shell command that starts Image Customizer, from `--ic` or else TAILOR_IC_CMD. It is
+// empty if neither is set.
 func (s *run) imageCustomizer() render.Arg {
-	if s.flags.IsSet("ic") {
-		return s.arg("ic")
+	if s.parsed.IsSet("ic") {
+		return s.flagArg("ic")
 	}
 	return render.Arg{Value: os.Getenv(programVariable)}
 }
 
-// takeExtra removes the words after `--` from the names, and returns them.
-func (s *run) takeExtra() (extra []render.Arg) {
-	if at := s.line.dashes; at >= 0 {
-		s.names, extra = s.names[:at], s.names[at:]
+// cutExtraArgs removes the arguments after `--` from s.posArgs and returns them.
+func (s *run) cutExtraArgs() (extra []render.Arg) {
+	if at := s.line.argsBeforeDashes; at >= 0 {
+		s.posArgs, extra = s.posArgs[:at], s.posArgs[at:]
 	}
 	return extra
 }

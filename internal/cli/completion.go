@@ -19,7 +19,7 @@ import (
 )
 
 func (s *run) completion(context.Context) error {
-	fmt.Fprint(s.out, shell.Script(s.names[0].Value))
+	fmt.Fprint(s.out, shell.Script(s.posArgs[0].Value))
 	return nil
 }
 
@@ -27,9 +27,9 @@ func (s *run) completion(context.Context) error {
 // ...`.
 const completeCommand = "__complete"
 
-// answerShell prints the candidates for the last word of a command line. It prints no errors, because they would appear
-// in the line that the user types. It stops after three seconds.
-func answerShell(args []string, out io.Writer) {
+// printCompletions answers `tailor __complete` with the candidates for the last word of a command line. It prints no
+// errors, because they would appear in the line that the user is typing, and gives up after three seconds.
+func printCompletions(args []string, out io.Writer) {
 	if len(args) < 2 {
 		return
 	}
@@ -46,15 +46,15 @@ func answerShell(args []string, out io.Writer) {
 	}
 }
 
-// complete returns the candidates for the last word.
+// complete returns the candidates for request.Current. s must have been created from request.Words.
 func (s *run) complete(request shell.Request) shell.Answer {
-	s.enterDirectory()
+	s.changeDirectory()
 	current := request.Current
 	name, value, joined := strings.Cut(current, "=")
-	switch isFlag := strings.HasPrefix(current, "-") && s.line.dashes < 0; {
+	switch isFlag := strings.HasPrefix(current, "-") && s.line.argsBeforeDashes < 0; {
 	case request.Redirect:
 		return shell.Answer{Files: true}
-	case s.line.open:
+	case s.line.awaitsValue:
 		return s.completeValue(s.line.flags[len(s.line.flags)-1].typed.Value, current)
 	case isFlag && joined:
 		a := s.completeValue(name, value)
@@ -65,129 +65,132 @@ func (s *run) complete(request shell.Request) shell.Answer {
 	case isFlag:
 		return s.completeFlag(current)
 	case s.line.command.Value == "":
-		var found []shell.Candidate
+		var candidates []shell.Candidate
 		for _, other := range s.commands {
-			does, _ := other.text()
-			found = append(found, shell.Candidate{Text: other.Name, Note: does})
+			summary, _ := other.helpText()
+			candidates = append(candidates, shell.Candidate{Text: other.Name, Note: summary})
 		}
-		return shell.Matching(found, current)
+		return shell.Matching(candidates, current)
 	}
-	return s.completeName(current)
+	return s.completePosArg(current)
 }
 
-// completeName completes a name after the command, by its place in the usage.
-func (s *run) completeName(current string) shell.Answer {
-	kinds := s.cmd.names
-	switch n := len(s.names); {
+// completePosArg completes a positional argument, according to what the command expects at its position.
+func (s *run) completePosArg(current string) shell.Answer {
+	specs := s.cmd.argSpecs
+	switch n := len(s.posArgs); {
 	case s.cmd.Name == "add" && n > 0:
 		return s.completeAdd(current)
 	case s.cmd.Name == "rename" || s.cmd.Name == "remove":
 		return s.completeVariant(current)
 	case s.cmd.Name == "explain" && n > 0:
-		if a := s.completeWord("KEY", current); len(a.Candidates) > 0 {
+		if a := s.completeKind("KEY", current); len(a.Candidates) > 0 {
 			return a
 		}
-		return s.completeWord("IMAGE|SLUG", current)
-	case n < len(kinds) || len(kinds) > 0 && kinds[len(kinds)-1].repeats:
-		return s.completeWord(strings.Join(kinds[min(n, len(kinds)-1)].choices(), "|"), current)
+		return s.completeKind("IMAGE|SLUG", current)
+	case n < len(specs) || len(specs) > 0 && specs[len(specs)-1].repeats:
+		return s.completeKind(strings.Join(specs[min(n, len(specs)-1)].choices(), "|"), current)
 	}
 	return shell.Answer{}
 }
 
 // completeAdd completes the words after `tailor add axis` and the like.
 func (s *run) completeAdd(current string) shell.Answer {
-	kind := map[string]string{"axis": "AXIS", "fragment": "AXIS=VALUE[,VALUE]"}[s.names[0].Value]
-	if kind == "" || kind == "AXIS" && len(s.names) > 2 {
+	kind := map[string]string{"axis": "AXIS", "fragment": "AXIS=VALUE[,VALUE]"}[s.posArgs[0].Value]
+	if kind == "" || kind == "AXIS" && len(s.posArgs) > 2 {
 		return shell.Answer{}
 	}
-	a := s.completeWord(kind, current)
-	if len(s.names) == 1 {
-		a.Candidates = append(s.completeWord("IMAGE", current).Candidates, a.Candidates...)
+	a := s.completeKind(kind, current)
+	if len(s.posArgs) == 1 {
+		a.Candidates = append(s.completeKind("IMAGE", current).Candidates, a.Candidates...)
 	}
 	return a
 }
 
-// completeVariant completes `[IMAGE] AXIS=VALUE`.
+// completeVariant completes the `[IMAGE] AXIS=VALUE` of `tailor rename` and `tailor remove`.
 func (s *run) completeVariant(current string) shell.Answer {
-	if len(s.names) > 1 || len(s.names) == 1 && strings.Contains(s.names[0].Value, "=") {
+	if len(s.posArgs) > 1 || len(s.posArgs) == 1 && strings.Contains(s.posArgs[0].Value, "=") {
 		return shell.Answer{}
 	}
-	a := s.completeWord("AXIS=VALUE[,...]", current)
-	if len(s.names) == 0 {
-		a.Candidates = append(s.completeWord("IMAGE", current).Candidates, a.Candidates...)
+	a := s.completeKind("AXIS=VALUE[,...]", current)
+	if len(s.posArgs) == 0 {
+		a.Candidates = append(s.completeKind("IMAGE", current).Candidates, a.Candidates...)
 	}
 	return a
 }
 
-// completeFlag completes a flag that is not on the line yet.
+// completeFlag completes the name of a flag. It omits flags that are on the line already, unless they may be repeated.
 func (s *run) completeFlag(current string) shell.Answer {
-	var found []shell.Candidate
-	for _, f := range s.cmd.flags {
-		long, short := namesOf(f)
+	var candidates []shell.Candidate
+	for _, f := range s.cmd.listedFlags {
+		long, short := flagNames(f)
 		if _, repeats := f.(*ucli.StringSliceFlag); len(s.line.values(long)) > 0 && !repeats {
 			continue
 		}
-		note := describe(f)
-		found = append(found, shell.Candidate{Text: "--" + long, Note: note})
+		note := flagDescription(f)
+		candidates = append(candidates, shell.Candidate{Text: "--" + long, Note: note})
 		if short != "" && current == "-"+short {
-			found = append(found, shell.Candidate{Text: current, Note: note})
+			candidates = append(candidates, shell.Candidate{Text: current, Note: note})
 		}
 	}
-	return shell.Matching(found, current)
+	return shell.Matching(candidates, current)
 }
 
-// completeValue completes the value of a flag. Before the command, it can be a flag of any command.
+// completeValue completes the value of the flag name, such as `--format`. If the line has no command yet, the flag may
+// belong to any command.
 func (s *run) completeValue(name, current string) shell.Answer {
-	f := s.cmd.flag(name)
+	f := s.cmd.findFlag(name)
 	if s.line.command.Value == "" {
-		f = s.anyFlag(name)
+		f = s.findAnyFlag(name)
 	}
 	switch {
 	case f == nil:
 		return shell.Answer{}
-	case wordsOf(f) != nil:
-		return shell.Matching(shell.Plain(wordsOf(f)), current)
+	case allowedValues(f) != nil:
+		return shell.Matching(shell.ToCandidates(allowedValues(f)), current)
 	case name == "--path":
-		return s.completeWord("KEY", current)
+		return s.completeKind("KEY", current)
 	}
-	return s.completeWord(placeholder(f), current)
+	return s.completeKind(placeholder(f), current)
 }
 
-// completeWord completes a word of a kind in the help, such as `SLUG`.
-func (s *run) completeWord(kind, current string) (a shell.Answer) {
+// completeKind completes a word by its placeholder in the help, such as `SLUG` or `REV|DIR`. A lowercase kind lists the
+// allowed words, as in `bash|zsh|fish`.
+func (s *run) completeKind(kind, current string) (a shell.Answer) {
 	switch {
 	case kind == "FILE" || kind == "PATH":
 		return shell.Answer{Files: true}
 	case kind == "DIR" || kind == "":
 		return shell.Answer{Dirs: kind != ""}
 	case kind == strings.ToLower(kind):
-		return shell.Matching(shell.Plain(strings.Split(kind, "|")), current)
+		return shell.Matching(shell.ToCandidates(strings.Split(kind, "|")), current)
 	}
 	o := engine.Options{
-		Workspace: s.line.last("manifest"), Names: s.names,
+		Workspace: s.line.lastValue("manifest"), Names: s.posArgs,
 		Cells: s.line.values("cell"), Select: s.line.values("select"),
 	}
-	if rest, ok := strings.CutPrefix(o.Workspace.Value, "~/"); ok { // as the shell would have it
+	if rest, ok := strings.CutPrefix(o.Workspace.Value, "~/"); ok { // expand `~` as the shell would
 		o.Workspace.Value = os.Getenv("HOME") + "/" + rest
 	}
 	engine.Inspect(context.Background(), o, func(w *render.Workspace) {
 		names, _, takesRevisions := strings.Cut(kind, "REV|")
 		a = complete.Word(w, o.Selection(), strings.TrimSuffix(names, "|"), current)
 		if takesRevisions {
-			a.Candidates = append(a.Candidates, revisions(w, current)...)
+			a.Candidates = append(a.Candidates, completeRevision(w, current)...)
 		}
 	})
 	a.Dirs, a.Files = strings.HasSuffix(kind, "REV|DIR"), strings.HasSuffix(kind, "REV|FILE")
 	return a
 }
 
-// revisions completes a branch or a tag.
-func revisions(w *render.Workspace, current string) []shell.Candidate {
+// completeRevision returns the branches and tags, and HEAD, that start with current. It returns nil outside of a git
+// repository.
+func completeRevision(w *render.Workspace, current string) []shell.Candidate {
 	ctx := context.Background()
 	repo, err := revision.Find(ctx, w.Dir())
 	if err != nil {
 		return nil
 	}
-	names, _ := repo.Names(ctx)
-	return shell.Matching(shell.Plain(append([]string{"HEAD"}, names...)), current).Candidates
+	names, _ := repo.RefNames(ctx)
+	return shell.Matching(shell.ToCandidates(append([]string{"HEAD"}, names...)), current).Candidates
 }

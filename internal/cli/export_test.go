@@ -7,8 +7,8 @@ import (
 	"tailor/internal/shell"
 )
 
-// Read shows what is made of a command line: the command, the flags with their values and names, one line each with what its
-// place covers, and the faults.
+// Read shows what is made of a command line: the command, the flags with their values and names, one line each with
+// what its place covers, and the faults.
 func Read(args ...string) (read []string, faults []diag.Diagnostic) {
 	s := newRun(args, Streams{})
 	s.checkLine()
@@ -18,7 +18,7 @@ func Read(args ...string) (read []string, faults []diag.Diagnostic) {
 	for _, t := range s.line.flags {
 		read = append(read, "--"+t.name+"="+t.value.Value)
 	}
-	for _, name := range s.names {
+	for _, name := range s.posArgs {
 		read = append(read, name.Value)
 	}
 	return read, s.usage.All()
@@ -39,7 +39,7 @@ func Complete(words ...string) []string {
 func Helps() map[string]string {
 	texts := map[string]string{}
 	for _, c := range newRun(nil, Streams{}).commands {
-		_, texts[c.Name] = c.text()
+		_, texts[c.Name] = c.helpText()
 	}
 	return texts
 }
@@ -55,19 +55,19 @@ func Commands() (names []string, flags map[string][]Flag) {
 	flags = map[string][]Flag{}
 	for _, c := range newRun(nil, Streams{}).commands {
 		names = append(names, c.Name)
-		for _, f := range c.flags {
-			flags[c.Name] = append(flags[c.Name], Flag{"--" + f.Names()[0], wordsOf(f)})
+		for _, f := range c.listedFlags {
+			flags[c.Name] = append(flags[c.Name], Flag{"--" + f.Names()[0], allowedValues(f)})
 		}
 	}
 	return names, flags
 }
 
 // Built returns what `tailor version` says of a version and what the linker left in the program.
-var Built = built
+var Built = versionFromBuild
 
 // Grouped returns the commands of all groups in the help.
 func Grouped() (names []string) {
-	for _, t := range tasks {
+	for _, t := range commandGroups {
 		names = append(names, strings.Fields(t.commands)...)
 	}
 	return names

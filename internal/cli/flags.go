@@ -9,51 +9,53 @@ import (
 	"tailor/render/engine"
 )
 
-// flag is a flag of the library. Its usage has the name of its value in backquotes.
+// flag is a flag of urfave/cli. Its usage text has the placeholder for its value in backquotes.
 type flag = ucli.DocGenerationFlag
 
-// choiceFlag takes one of some words.
+// choiceFlag is a string flag with a fixed set of allowed values.
 type choiceFlag struct {
 	*ucli.StringFlag
 
-	words []string
+	allowed []string
 }
 
-func onOff(name, usage string, short ...string) flag {
+func boolFlag(name, usage string, short ...string) flag {
 	return &ucli.BoolFlag{Name: name, Aliases: short, Usage: usage}
 }
 
-func valued(name, usage string, short ...string) flag {
+func stringFlag(name, usage string, short ...string) flag {
 	return &ucli.StringFlag{Name: name, Aliases: short, Usage: usage}
 }
 
-func repeated(name, usage string, short ...string) flag {
+func repeatedFlag(name, usage string, short ...string) flag {
 	return &ucli.StringSliceFlag{Name: name, Aliases: short, Usage: usage + "; may be repeated", KeepSpace: true}
 }
 
-func choice(name, usage, fallback string, words ...string) *choiceFlag {
-	return &choiceFlag{&ucli.StringFlag{Name: name, Usage: usage, Value: fallback}, words}
+func newChoiceFlag(name, usage, defaultValue string, allowed ...string) *choiceFlag {
+	return &choiceFlag{&ucli.StringFlag{Name: name, Usage: usage, Value: defaultValue}, allowed}
 }
 
-// format is --format. The first word is the default.
-func format(words ...string) flag { return choice("format", "print as `FORMAT`", words[0], words...) }
+// formatFlag returns a `--format` flag that allows formats. The first one is the default.
+func formatFlag(formats ...string) flag {
+	return newChoiceFlag("format", "print as `FORMAT`", formats[0], formats...)
+}
 
-// wordsOf returns the values that a flag allows, or nil for any text.
-func wordsOf(f flag) []string {
+// allowedValues returns the values that f allows, or nil if it allows any.
+func allowedValues(f flag) []string {
 	if c, ok := f.(*choiceFlag); ok {
-		return c.words
+		return c.allowed
 	}
 	return nil
 }
 
-// namesOf returns the names of a flag without dashes. short may be "".
-func namesOf(f flag) (long, short string) {
+// flagNames returns the names of a flag without dashes. short may be "".
+func flagNames(f flag) (long, short string) {
 	names := append(f.Names(), "")
 	return names[0], names[1]
 }
 
-// longName returns the first name of a flag. Every start of the program needs it for each flag of each command, and the
-// library's Names would run a regular expression each time; see BenchmarkBaseline.
+// longName returns the long name of f. It avoids f.Names where it can: that runs a regular expression, and every start
+// of the program needs the name of each flag of each command. See BenchmarkBaseline.
 func longName(f flag) string {
 	switch f := f.(type) {
 	case *ucli.BoolFlag:
@@ -64,75 +66,76 @@ func longName(f flag) string {
 	return f.Names()[0]
 }
 
-// flagSets are the flags that several commands have. The library writes to flags, so each run has its own.
+// flagSets holds the groups of flags that several commands share. urfave/cli modifies flags while it parses, so each
+// run creates its own.
 type flagSets struct {
 	quiet, verbose flag
-	// Each of these ends with the one before it.
+	// Each of these groups includes the previous one: selection includes workspace, and so on.
 	help, printing, workspace, selection []flag
 
 	set []flag // --set, for the commands that render
 
-	part, output []flag
-	program      []flag // every command takes them
-	ignored      []flag // the original tailor has them for builds
+	subset, output []flag
+	global         []flag // accepted by every command
+	legacy         []flag // hidden flags of the original tailor; only --log-dir has an effect
 }
 
 func newFlagSets() *flagSets {
-	f := &flagSets{quiet: onOff("quiet", "print no summary", "q"), verbose: onOff("verbose", "list every file", "v")}
-	errorFormat := choice("error-format", "print problems as `FORMAT`", "", "text", "short", "json", "github")
+	f := &flagSets{quiet: boolFlag("quiet", "print no summary", "q"), verbose: boolFlag("verbose", "list every file", "v")}
+	errorFormat := newChoiceFlag("error-format", "print problems as `FORMAT`", "", "text", "short", "json", "github")
 	errorFormat.DefaultText = `"text", in a workflow of GitHub "github"`
-	f.help = []flag{onOff("help", "show help", "h")}
+	f.help = []flag{boolFlag("help", "show help", "h")}
 	f.printing = append([]flag{
 		errorFormat,
-		onOff("all-errors", "print each problem, also similar ones and more than 100"),
-		choice("color", "color problems `WHEN`", "auto", "auto", "always", "never"),
+		boolFlag("all-errors", "print each problem, also similar ones and more than 100"),
+		newChoiceFlag("color", "color problems `WHEN`", "auto", "auto", "always", "never"),
 	}, f.help...)
 	f.workspace = append([]flag{
-		valued("manifest", "use the workspace of `PATH`, a tailor.yaml, an image.yaml or a directory"),
-		onOff("strict", "turn warnings into errors"),
+		stringFlag("manifest", "use the workspace of `PATH`, a tailor.yaml, an image.yaml or a directory"),
+		boolFlag("strict", "turn warnings into errors"),
 	}, f.printing...)
 	f.selection = append([]flag{
-		repeated("select", "take only cells with `AXIS=VALUE[,...]`", "s"),
-		repeated("cell", "take only the cell `SLUG`"),
+		repeatedFlag("select", "take only cells with `AXIS=VALUE[,...]`", "s"),
+		repeatedFlag("cell", "take only the cell `SLUG`"),
 	}, f.workspace...)
-	f.set = []flag{repeated("set", "override a param with `NAME=VALUE`")}
-	f.part = []flag{
-		valued("changed-since", "take only cells that are new or have another digest than in `REV|DIR`"),
-		valued("shard", "take only one of N equal parts of the cells, given as `K/N`"),
+	f.set = []flag{repeatedFlag("set", "override a param with `NAME=VALUE`")}
+	f.subset = []flag{
+		stringFlag("changed-since", "take only cells that are new or have another digest than in `REV|DIR`"),
+		stringFlag("shard", "take only one of N equal parts of the cells, given as `K/N`"),
 	}
 	f.output = []flag{
-		valued("output-dir", "write below `DIR`", "o"),
-		onOff("check", "write nothing; print what differs and exit with 3 if anything does"),
-		onOff("dry-run", "write nothing; list what would be written and removed", "n"),
-		onOff("force", "overwrite files that tailor did not write, and edits"),
-		onOff("fsync", "flush each file to the disk before it is renamed; slow"),
+		stringFlag("output-dir", "write below `DIR`", "o"),
+		boolFlag("check", "write nothing; print what differs and exit with 3 if anything does"),
+		boolFlag("dry-run", "write nothing; list what would be written and removed", "n"),
+		boolFlag("force", "overwrite files that tailor did not write, and edits"),
+		boolFlag("fsync", "flush each file to the disk before it is renamed; slow"),
 		f.quiet, f.verbose,
 	}
-	f.program = append([]flag{
-		valued("directory", "run as if started in `DIR`", "C"), onOff("version", "print the version", "V"), f.quiet,
+	f.global = append([]flag{
+		stringFlag("directory", "run as if started in `DIR`", "C"), boolFlag("version", "print the version", "V"), f.quiet,
 		f.verbose,
 	}, f.help...)
 	for _, name := range []string{"timestamps", "engine", "host", "log-dir", "ic-log-level"} {
-		f.ignored = append(f.ignored, &ucli.StringFlag{Name: name, Hidden: true})
+		f.legacy = append(f.legacy, &ucli.StringFlag{Name: name, Hidden: true})
 	}
 	return f
 }
 
-// is reports whether a flag is on.
-func (s *run) is(name string) bool { return s.flags.Bool(name) }
+// isOn reports whether the boolean flag name is true.
+func (s *run) isOn(name string) bool { return s.parsed.Bool(name) }
 
-// text returns the value of a flag, or "".
-func (s *run) text(name string) string { return s.flags.String(name) }
+// flagValue returns the value of the string flag name or its default, or "" if the command has no such flag.
+func (s *run) flagValue(name string) string { return s.parsed.String(name) }
 
-// arg returns the value of a flag with its place.
-func (s *run) arg(name string) render.Arg {
-	return render.Arg{Value: s.text(name), Span: s.line.last(name).Span}
+// flagArg returns the value of the flag name with its span on the command line.
+func (s *run) flagArg(name string) render.Arg {
+	return render.Arg{Value: s.flagValue(name), Span: s.line.lastValue(name).Span}
 }
 
-// args returns the values of a repeated flag with their places.
-func (s *run) args(name string) []render.Arg {
+// flagArgs returns the values of the repeated flag name with their spans on the command line.
+func (s *run) flagArgs(name string) []render.Arg {
 	args := s.line.values(name)
-	for i, value := range s.flags.StringSlice(name) {
+	for i, value := range s.parsed.StringSlice(name) {
 		args[i].Value = value
 	}
 	return args
@@ -141,21 +144,23 @@ func (s *run) args(name string) []render.Arg {
 // options returns the options that all commands have.
 func (s *run) options() engine.Options {
 	o := engine.Options{
-		Workspace: s.arg("manifest"), Names: s.names, Cells: s.args("cell"), Select: s.args("select"),
-		ChangedSince: s.arg("changed-since"), Shard: s.arg("shard"), Strict: s.is("strict"),
-		Origin: s.line.command.Span, Progress: &s.status.progress, Set: s.args("set"),
+		Workspace: s.flagArg("manifest"), Names: s.posArgs, Cells: s.flagArgs("cell"), Select: s.flagArgs("select"),
+		ChangedSince: s.flagArg("changed-since"), Shard: s.flagArg("shard"), Strict: s.isOn("strict"),
+		Origin: s.line.command.Span, Progress: &s.status.progress, Set: s.flagArgs("set"),
 	}
-	if !s.is("quiet") {
-		o.Notify = s.remark
+	if !s.isOn("quiet") {
+		o.Notify = s.printNote
 	}
 	return o
 }
 
-// editOptions returns the options of a command that changes sources. It says what it recovers even with --quiet.
+// editOptions returns the options for a command that changes sources. Such a command prints what it recovers even with
+// `--quiet`.
 func (s *run) editOptions() engine.Options {
 	o := s.options()
-	o.Notify = s.remark
+	o.Notify = s.printNote
 	return o
 }
 
-func (s *run) remark(text string) { fmt.Fprintln(s.err, text) }
+// printNote prints a line to standard error.
+func (s *run) printNote(text string) { fmt.Fprintln(s.err, text) }

@@ -8,10 +8,10 @@ import (
 	"tailor/internal/diag"
 )
 
-// helpWidth is the number of columns of a help.
+// helpWidth is the column at which the list of flags in a help text is wrapped.
 const helpWidth = 80
 
-// helpTemplate is how each help starts. It is a template for the library.
+// helpTemplate is the start of every help text, as a template for urfave/cli.
 const helpTemplate = `NAME:
    {{.HelpName}} - {{.Usage}}
 
@@ -22,40 +22,40 @@ DESCRIPTION:
    {{wrap .Description 3}}
 `
 
-// helpTexts has a file for each command: what it does in a line, and more.
+// helpTexts has a file for each command: a one-line summary, an empty line, and the description.
 //
 //go:embed help
 var helpTexts embed.FS
 
-// text returns a short description of the command, and a long one.
-func (c *command) text() (does, help string) {
+// helpText returns the one-line summary and the description of c, from help/.
+func (c *command) helpText() (summary, description string) {
 	text, _ := helpTexts.ReadFile("help/" + c.Name + ".txt")
-	does, help, _ = strings.Cut(strings.TrimSpace(string(text)), "\n\n")
-	return does, help
+	summary, description, _ = strings.Cut(strings.TrimSpace(string(text)), "\n\n")
+	return summary, description
 }
 
-// prepareHelp gives the command on the line its texts. The help of the program lists all commands.
+// prepareHelp fills in the help texts of s.cmd for urfave/cli. The help of the root command also lists all commands.
 func (s *run) prepareHelp() {
 	c, text := s.cmd, helpTemplate
-	c.Usage, c.Description = c.text()
+	c.Usage, c.Description = c.helpText()
 	c.ArgsUsage = c.argsUsage()
-	if c == s.program {
-		c.ArgsUsage, text = "COMMAND", text+"\nCOMMANDS:\n"+s.commandsByTask()
+	if c == s.root {
+		c.ArgsUsage, text = "COMMAND", text+"\nCOMMANDS:\n"+s.formatCommandGroups()
 	}
-	rows := make([][2]string, len(c.flags))
-	for i, f := range c.flags {
-		rows[i] = [2]string{spelled(f), describe(f)}
+	rows := make([][2]string, len(c.listedFlags))
+	for i, f := range c.listedFlags {
+		rows[i] = [2]string{flagSynopsis(f), flagDescription(f)}
 		if f.TakesValue() && f.GetDefaultText() != "" {
 			rows[i][1] += " (default: " + f.GetDefaultText() + ")"
 		}
 	}
-	c.CustomHelpTemplate = text + "\nFLAGS:\n" + listed(rows)
+	c.CustomHelpTemplate = text + "\nFLAGS:\n" + formatHelpRows(rows)
 }
 
-// argsUsage returns the names of the command as the help has them, such as `NAME [simple|base|advanced]`.
+// argsUsage returns the positional arguments of c as its help shows them, such as `NAME [simple|base|advanced]`.
 func (c *command) argsUsage() string {
-	parts := make([]string, len(c.names))
-	for i, n := range c.names {
+	parts := make([]string, len(c.argSpecs))
+	for i, n := range c.argSpecs {
 		if parts[i] = strings.Join(n.choices(), "|"); n.optional && parts[i] != "" {
 			parts[i] = "[" + parts[i] + "]"
 		}
@@ -66,17 +66,17 @@ func (c *command) argsUsage() string {
 	return strings.Join(parts, " ")
 }
 
-// choices returns the words or the kinds that a name can be.
-func (n name) choices() []string {
-	if n.words != nil {
-		return n.words
+// choices returns the allowed words of the argument, or else its placeholders, such as IMAGE and SLUG.
+func (n argSpec) choices() []string {
+	if n.allowed != nil {
+		return n.allowed
 	}
 	return strings.Split(n.kind, "|")
 }
 
-// spelled returns a flag as the help has it, such as `-o, --output-dir DIR`.
-func spelled(f flag) string {
-	long, short := namesOf(f)
+// flagSynopsis returns f as the help shows it, such as `-o, --output-dir DIR`.
+func flagSynopsis(f flag) string {
+	long, short := flagNames(f)
 	if short != "" {
 		short = "-" + short + ", "
 	}
@@ -90,17 +90,17 @@ func placeholder(f flag) string {
 	return name
 }
 
-// describe returns the usage of a flag with its allowed values.
-func describe(f flag) string {
+// flagDescription returns the usage of a flag with its allowed values.
+func flagDescription(f flag) string {
 	text := f.GetUsage()
-	if words := wordsOf(f); words != nil {
+	if words := allowedValues(f); words != nil {
 		text += ": " + diag.Either(words)
 	}
 	return strings.ReplaceAll(text, "`", "")
 }
 
-// listed aligns names and their descriptions, and breaks long lines.
-func listed(rows [][2]string) string {
+// formatHelpRows formats rows of a name and a description as two columns, and wraps the descriptions at helpWidth.
+func formatHelpRows(rows [][2]string) string {
 	const indent, gap = "   ", 2
 	column := 0
 	for _, row := range rows {
@@ -121,14 +121,14 @@ func listed(rows [][2]string) string {
 	return b.String()
 }
 
-// commandsByTask lists all commands below the titles of their tasks.
-func (s *run) commandsByTask() string {
+// formatCommandGroups lists all commands with their summaries, under the titles of commandGroups.
+func (s *run) formatCommandGroups() string {
 	var b strings.Builder
-	for _, t := range tasks {
+	for _, t := range commandGroups {
 		fmt.Fprintf(&b, " %s:\n", t.title)
 		for name := range strings.FieldsSeq(t.commands) {
-			does, _ := s.named(name).text()
-			fmt.Fprintf(&b, "   %-10s  %s\n", name, does)
+			summary, _ := s.findCommand(name).helpText()
+			fmt.Fprintf(&b, "   %-10s  %s\n", name, summary)
 		}
 	}
 	return b.String()

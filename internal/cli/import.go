@@ -10,13 +10,13 @@ import (
 )
 
 func (s *run) importConfigs(ctx context.Context) error {
-	return s.summarize(engine.Import(ctx, s.editOptions(), engine.ImportOptions{
-		Paths: s.names, FileName: s.arg("file-name"), Image: s.arg("image"), IgnoreOrder: s.args("ignore-order"),
-		DryRun: s.is("dry-run"),
+	return s.printSummary(engine.Import(ctx, s.editOptions(), engine.ImportOptions{
+		Paths: s.posArgs, FileName: s.flagArg("file-name"), Image: s.flagArg("image"), IgnoreOrder: s.flagArgs("ignore-order"),
+		DryRun: s.isOn("dry-run"),
 	}))
 }
 
-// suggestImport tells of `tailor import` below the help of the program, where there are configs and no workspace.
+// suggestImport recommends `tailor import` below the main help, if the current directory has configs but no workspace.
 func (s *run) suggestImport() {
 	if _, err := render.Find("."); err != nil && importer.ConfigsIn(".") {
 		fmt.Fprintln(s.out, "\nThere are configs here: `tailor import .` makes an image of them.")

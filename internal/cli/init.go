@@ -7,9 +7,9 @@ import (
 )
 
 func (s *run) init(ctx context.Context) error {
-	template := s.text("template")
-	if len(s.names) > 1 {
-		template = s.names[1].Value
+	template := s.flagValue("template")
+	if len(s.posArgs) > 1 {
+		template = s.posArgs[1].Value
 	}
-	return s.summarize(engine.Init(ctx, s.editOptions(), s.names[0], template))
+	return s.printSummary(engine.Init(ctx, s.editOptions(), s.posArgs[0], template))
 }

@@ -8,46 +8,48 @@ import (
 	"tailor/render"
 )
 
-// line is the words of a command line, sorted into flags and names, each with its place for messages.
-type line struct {
-	words   []string // without the name of the program
-	file    *source.File
-	command render.Arg // the zero one when there is none
-	flags   []typedFlag
-	names   []render.Arg
-	dashes  int  // how many names stand before a `--`; -1 without one
-	open    bool // the line ends with a flag whose value is missing
+// commandLine is a command line split into the command, flags and positional arguments, each with its span for
+// diagnostics.
+type commandLine struct {
+	words            []string     // without the name of the program
+	file             *source.File // the line as a source text, which the spans point into
+	command          render.Arg   // the zero value if there is no command
+	flags            []typedFlag
+	posArgs          []render.Arg
+	argsBeforeDashes int  // the number of posArgs before `--`; -1 if there is no `--`
+	awaitsValue      bool // the line ends with a flag whose value is missing
 }
 
-// typedFlag is a flag on the command line.
+// typedFlag is a flag as the user typed it on the command line.
 type typedFlag struct {
-	word  string     // such as `-o=out`
-	typed render.Arg // its name, such as `-o`
+	word  string     // the whole word, such as `-o=out`
+	typed render.Arg // the name as typed, such as `-o`
 	name  string     // its long name, without dashes; "" for an unknown flag
 	value render.Arg // "true" for a flag without a value
 }
 
-// sortLine sorts the words of a line. find returns the flag of a word such as `-o`, or nil.
-func sortLine(words []string, find func(string) flag) line {
+// splitCommandLine splits words into the command, flags and positional arguments. findFlag returns the flag for a word
+// such as `-o`, or nil.
+func splitCommandLine(words []string, findFlag func(string) flag) commandLine {
 	text := strings.Join(append([]string{"tailor"}, words...), " ")
-	l, start := line{words: words, file: source.NewCommandLine(text), dashes: -1}, len("tailor ")
+	l, start := commandLine{words: words, file: source.NewCommandLine(text), argsBeforeDashes: -1}, len("tailor ")
 	for _, text := range words {
 		word := render.Arg{Value: text, Span: l.file.Span(start, start+len(text))}
 		name, _, _ := strings.Cut(text, "=")
 		switch {
-		case l.dashes < 0 && text == "--":
-			l.dashes, l.open = len(l.names), false
-		case l.open && find(name) == nil:
-			l.flags[len(l.flags)-1].value, l.open = word, false
-		case l.dashes < 0 && l.command.Value == "build" && text != "-j" && strings.TrimRight(text, "0123456789") == "-j":
-			l.addFlag(render.Arg{Value: "-j", Span: word.Part(0, 2)}, find("-j")) // `-j4`, as for make
-			l.flags[len(l.flags)-1].value, l.open = render.Arg{Value: text[2:], Span: word.Part(2, len(text))}, false
-		case l.dashes < 0 && len(text) > 1 && text[0] == '-':
-			l.addFlag(word, find(name))
+		case l.argsBeforeDashes < 0 && text == "--":
+			l.argsBeforeDashes, l.awaitsValue = len(l.posArgs), false
+		case l.awaitsValue && findFlag(name) == nil:
+			l.flags[len(l.flags)-1].value, l.awaitsValue = word, false
+		case l.argsBeforeDashes < 0 && l.command.Value == "build" && text != "-j" && strings.TrimRight(text, "0123456789") == "-j":
+			l.addFlag(render.Arg{Value: "-j", Span: word.Part(0, 2)}, findFlag("-j")) // `-j4`, as for make
+			l.flags[len(l.flags)-1].value, l.awaitsValue = render.Arg{Value: text[2:], Span: word.Part(2, len(text))}, false
+		case l.argsBeforeDashes < 0 && len(text) > 1 && text[0] == '-':
+			l.addFlag(word, findFlag(name))
 		case l.command.Span.IsZero():
 			l.command = word
 		default:
-			l.names = append(l.names, word)
+			l.posArgs = append(l.posArgs, word)
 		}
 		start += len(text) + 1
 	}
@@ -55,34 +57,35 @@ func sortLine(words []string, find func(string) flag) line {
 }
 
 // addFlag adds a flag, perhaps with a value in the same word. f is nil for an unknown flag.
-func (l *line) addFlag(word render.Arg, f flag) {
+func (l *commandLine) addFlag(word render.Arg, f flag) {
 	name, value, joined := strings.Cut(word.Value, "=")
 	t := typedFlag{word: word.Value, typed: render.Arg{Value: name, Span: word.Part(0, len(name))}}
-	if l.open = !joined && f != nil && f.TakesValue(); joined {
+	if l.awaitsValue = !joined && f != nil && f.TakesValue(); joined {
 		t.value = render.Arg{Value: value, Span: word.Part(len(name)+1, len(word.Value))}
-	} else if !l.open {
+	} else if !l.awaitsValue {
 		t.value = render.Arg{Value: "true", Span: word.Span}
 	}
 	l.flags = append(l.flags, t)
 }
 
-// flagsFirst returns the line for the library, which takes no flag after a name, and not both names of one flag.
-func (l *line) flagsFirst() []string {
+// normalizedArgs returns the line with all flags first and under their long names. urfave/cli accepts no flag after a
+// positional argument, and not both names of one flag.
+func (l *commandLine) normalizedArgs() []string {
 	args := strings.Fields(l.title())
 	for _, t := range l.flags {
 		args = append(args, "--"+t.name+"="+t.value.Value)
 	}
-	if !l.isOn("help") { // else the library would take a name for the topic
+	if !l.isOn("help") { // otherwise urfave/cli would read an argument as the help topic
 		args = append(args, "--")
-		for _, name := range l.names {
+		for _, name := range l.posArgs {
 			args = append(args, name.Value)
 		}
 	}
 	return args
 }
 
-// values returns what stands behind each occurrence of a flag.
-func (l *line) values(name string) []render.Arg {
+// values returns the value of each occurrence of the flag with the long name name.
+func (l *commandLine) values(name string) []render.Arg {
 	var values []render.Arg
 	for _, t := range l.flags {
 		if t.name == name {
@@ -92,19 +95,21 @@ func (l *line) values(name string) []render.Arg {
 	return values
 }
 
-// last returns the last of the values. If there is none, it is empty and its place is the whole line.
-func (l *line) last(name string) render.Arg {
+// lastValue returns the value of the last occurrence of the flag name. If there is none, the value is empty and its
+// span is the whole line.
+func (l *commandLine) lastValue(name string) render.Arg {
 	if all := l.values(name); len(all) > 0 {
 		return all[len(all)-1]
 	}
 	return render.Arg{Span: l.file.Whole()}
 }
 
-// isOn reports whether a flag is on. It is for the few flags that count also on a line with faults.
-func (l *line) isOn(name string) bool {
-	on, _ := strconv.ParseBool(l.last(name).Value)
+// isOn reports whether the boolean flag name is true. Unlike [run.isOn], it works before urfave/cli has parsed the
+// line, for the few flags that also apply to a line with faults.
+func (l *commandLine) isOn(name string) bool {
+	on, _ := strconv.ParseBool(l.lastValue(name).Value)
 	return on
 }
 
 // title returns the command as messages name it, such as `tailor render`.
-func (l *line) title() string { return strings.TrimSpace("tailor " + l.command.Value) }
+func (l *commandLine) title() string { return strings.TrimSpace("tailor " + l.command.Value) }

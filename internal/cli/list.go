@@ -14,10 +14,10 @@ import (
 
 func (s *run) list(ctx context.Context) error {
 	var images []engine.ImageInfo
-	if images, s.found = engine.List(ctx, s.options()); !s.ok() {
+	if images, s.diags = engine.List(ctx, s.options()); !s.ok() {
 		return nil
 	}
-	if s.text("format") == "json" {
+	if s.flagValue("format") == "json" {
 		return jsonout.Print(s.out, images)
 	}
 	t := diag.Table{{"IMAGE", "CELLS", "AXES", "NOTES", "PATH"}}
@@ -29,11 +29,11 @@ func (s *run) list(ctx context.Context) error {
 		if img.Operation == "convert" {
 			notes = append(notes, img.Operation)
 		}
-		t.Add(img.Image, strconv.Itoa(img.Cells), joined(img.Axes.AxisNames(), ","), joined(notes, ","), img.Path)
+		t.Add(img.Image, strconv.Itoa(img.Cells), joinOrDash(img.Axes.AxisNames(), ","), joinOrDash(notes, ","), img.Path)
 	}
 	fmt.Fprint(s.out, &t)
 	return nil
 }
 
-// joined joins words, and returns `-` for none.
-func joined(words []string, by string) string { return cmp.Or(strings.Join(words, by), "-") }
+// joinOrDash joins words with sep, and returns `-` if there are none.
+func joinOrDash(words []string, sep string) string { return cmp.Or(strings.Join(words, sep), "-") }

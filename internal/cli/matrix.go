@@ -13,23 +13,23 @@ import (
 	"tailor/render/jobs"
 )
 
-// jobLimits has the formats that make CI jobs, and the most jobs that each CI system allows.
+// jobLimits maps each format that produces CI jobs to the maximum number of jobs that its CI system allows.
 var jobLimits = map[string]int{"github": jobs.GitHubLimit, "gitlab": jobs.GitLabLimit, "ado": jobs.AzureLimit}
 
 func (s *run) matrix(ctx context.Context) error {
-	if s.flags.IsSet("ado") && !s.flags.IsSet("format") {
+	if s.parsed.IsSet("ado") && !s.parsed.IsSet("format") {
 		return s.printCells(ctx, "ado")
 	}
-	return s.printCells(ctx, s.text("format"))
+	return s.printCells(ctx, s.flagValue("format"))
 }
 
 func (s *run) slugs(ctx context.Context) error { return s.printCells(ctx, "slugs") }
 
 func (s *run) printCells(ctx context.Context, format string) error {
-	s.exclusive("shards", "shard")
+	s.checkExclusive("shards", "shard")
 	limit := jobLimits[format]
-	o := engine.JobOptions{Limit: limit, Shards: s.shards(format), Digests: limit > 0 || format == "json"}
-	list, ok := ask(ctx, s, engine.Jobs, o)
+	o := engine.JobOptions{Limit: limit, Shards: s.parseShards(format), Digests: limit > 0 || format == "json"}
+	list, ok := callEngine(ctx, s, engine.Jobs, o)
 	if !ok {
 		return nil
 	}
@@ -39,7 +39,7 @@ func (s *run) printCells(ctx context.Context, format string) error {
 	case "gitlab":
 		return jobs.GitLab(s.out, list)
 	case "ado":
-		return jobs.Azure(s.out, list, s.text("ado"))
+		return jobs.Azure(s.out, list, s.flagValue("ado"))
 	case "json":
 		return jobs.JSON(s.out, list)
 	case "csv":
@@ -58,30 +58,31 @@ func (s *run) printCells(ctx context.Context, format string) error {
 	return nil
 }
 
-// shards reads --shards and the flags that belong to it. It returns 0 without --shards.
-func (s *run) shards(format string) int {
-	limit, variable, shards := jobLimits[format], s.arg("ado"), s.arg("shards")
+// parseShards validates `--shards` and `--ado` against format, and returns the number of shards, or 0 without
+// `--shards`.
+func (s *run) parseShards(format string) int {
+	limit, variable, shards := jobLimits[format], s.flagArg("ado"), s.flagArg("shards")
 	isName, _ := regexp.MatchString(`^[A-Za-z_][A-Za-z0-9_]*$`, variable.Value)
 	switch {
 	case variable.Value == "":
 	case format != "ado":
-		s.misuse(variable.Span, "`--ado` cannot be combined with `--format "+format+"`", "leave one of the two out")
+		s.usageError(variable.Span, "`--ado` cannot be combined with `--format "+format+"`", "leave one of the two out")
 	case !isName:
-		s.misuse(variable.Span, "`"+variable.Value+"` is not a valid variable name",
+		s.usageError(variable.Span, "`"+variable.Value+"` is not a valid variable name",
 			"write letters, digits and `_`, such as `--ado cells`")
 	}
 	n, err := strconv.ParseUint(shards.Value, 10, 31)
 	switch {
 	case shards.Value == "":
 	case limit == 0:
-		s.misuse(shards.Span, "`--shards` cannot be combined with `--format "+format+"`",
+		s.usageError(shards.Span, "`--shards` cannot be combined with `--format "+format+"`",
 			"write `--format github`, `ado` or `gitlab`, or `--shard K/N` for one of N parts")
 	case err != nil || n == 0:
-		s.misuse(shards.Span, "`--shards` cannot be `"+shards.Value+"`", "write a number, such as `--shards 8`")
+		s.usageError(shards.Span, "`--shards` cannot be `"+shards.Value+"`", "write a number, such as `--shards 8`")
 	case format == "ado":
 		return min(int(n), limit)
 	case int(n) > limit:
-		s.misuse(shards.Span, "a matrix cannot have "+shards.Value+" jobs",
+		s.usageError(shards.Span, "a matrix cannot have "+shards.Value+" jobs",
 			"write `--shards "+strconv.Itoa(limit)+"` or less")
 	}
 	return int(n)

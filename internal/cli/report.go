@@ -7,12 +7,12 @@ import (
 )
 
 func (s *run) report(ctx context.Context) error {
-	o := engine.ReportOptions{From: s.arg("from"), Output: s.text("output"), Open: s.is("open")}
+	o := engine.ReportOptions{From: s.flagArg("from"), Output: s.flagValue("output"), Open: s.isOn("open")}
 	if o.Output != "-" {
-		ask(ctx, s, engine.Report, o)
+		callEngine(ctx, s, engine.Report, o)
 		return nil
 	}
-	page, _ := ask(ctx, s, engine.Report, engine.ReportOptions{From: o.From})
-	_, err := s.status.above(s.streams.Out).Write(page)
+	page, _ := callEngine(ctx, s, engine.Report, engine.ReportOptions{From: o.From})
+	_, err := s.status.wrapWriter(s.streams.Out).Write(page)
 	return err
 }

@@ -11,10 +11,10 @@ import (
 
 func (s *run) schema(ctx context.Context) error {
 	switch {
-	case s.is("write"):
-		return s.summarize(engine.WriteSchemas(ctx, s.editOptions()))
-	case len(s.names) > 0:
-		fmt.Fprintf(s.out, "%s", schema.Text(s.names[0].Value))
+	case s.isOn("write"):
+		return s.printSummary(engine.WriteSchemas(ctx, s.editOptions()))
+	case len(s.posArgs) > 0:
+		fmt.Fprintf(s.out, "%s", schema.Text(s.posArgs[0].Value))
 	default:
 		fmt.Fprint(s.out, &diag.Table{
 			{"NAME", "FILES"}, {"tailor", "tailor.yaml"}, {"image", "*/image.yaml"}, {"fragment", "*/by-*/*.yaml"},

@@ -12,16 +12,16 @@ import (
 )
 
 func (s *run) show(ctx context.Context) error {
-	d, _ := ask(ctx, s, engine.Show, s.names[0])
-	switch isJSON := s.text("format") == "json"; {
+	d, _ := callEngine(ctx, s, engine.Show, s.posArgs[0])
+	switch isJSON := s.flagValue("format") == "json"; {
 	case d == nil:
-	case len(s.names) == 1 && d.Image != s.names[0].Value:
+	case len(s.posArgs) == 1 && d.Image != s.posArgs[0].Value:
 		return s.showCell(ctx, isJSON)
-	case len(s.names) > 1:
+	case len(s.posArgs) > 1:
 		value := map[string]string{
 			"name": d.Image, "dir": d.Dir,
 			"outputs": strings.Join(d.Outputs, ", "), "features": strings.Join(d.Features, ", "),
-		}[s.names[1].Value]
+		}[s.posArgs[1].Value]
 		if isJSON {
 			return jsonout.Print(s.out, value)
 		}
@@ -41,8 +41,8 @@ func (s *run) printDetails(d *engine.ImageDetails) {
 		{"operation", d.Operation},
 		{"skip", strconv.FormatBool(d.Skip)},
 		{"cells", strconv.Itoa(d.Cells)},
-		{"features", joined(d.Features, " ")},
-		{"outputs", joined(d.Outputs, " ")},
+		{"features", joinOrDash(d.Features, " ")},
+		{"outputs", joinOrDash(d.Outputs, " ")},
 	}
 	for _, base := range d.Bases {
 		t.Add("base", string(base))
@@ -64,9 +64,9 @@ func (s *run) printDetails(d *engine.ImageDetails) {
 	fmt.Fprint(s.out, &t)
 }
 
-// showCell prints what a cell is made of, and its config.
+// showCell prints the merge order of a cell and, unless isJSON is true, its config.
 func (s *run) showCell(ctx context.Context, isJSON bool) error {
-	e, ok := ask(context.WithoutCancel(ctx), s, engine.Explain, engine.ExplainOptions{Configs: true})
+	e, ok := callEngine(context.WithoutCancel(ctx), s, engine.Explain, engine.ExplainOptions{Configs: true})
 	if !ok {
 		return nil
 	}

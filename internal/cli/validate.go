@@ -9,12 +9,12 @@ import (
 )
 
 func (s *run) validate(ctx context.Context) error {
-	if len(s.line.values("with")) > 1 { // otherwise one of the checks would be missing
-		s.misuse(s.arg("with").Span, "`--with` takes one command",
+	if len(s.line.values("with")) > 1 { // otherwise only the last one would run
+		s.usageError(s.flagArg("with").Span, "`--with` takes one command",
 			"run `tailor validate` once for each, or write `--with \"sh -c '... && ...' sh {}\"`")
 	}
-	images, ok := ask(ctx, s, engine.Validate, engine.ValidateOptions{With: s.arg("with")})
-	if ok && !s.is("quiet") {
+	images, ok := callEngine(ctx, s, engine.Validate, engine.ValidateOptions{With: s.flagArg("with")})
+	if ok && !s.isOn("quiet") {
 		var t diag.Table
 		for _, img := range images {
 			t.Add(img.Image, diag.Count(img.Cells, "cell")+" valid")

@@ -10,17 +10,17 @@ import (
 
 func (s *run) showVersion(context.Context) error {
 	info, _ := debug.ReadBuildInfo()
-	version, commit := built(s.version, info)
+	version, commit := versionFromBuild(s.version, info)
 	fmt.Fprintln(s.out, "tailor "+version)
-	if !s.is("version") {
+	if !s.isOn("version") {
 		fmt.Fprintf(s.out, "commit  %s\ngo      %s %s/%s\n", commit, runtime.Version(), runtime.GOOS, runtime.GOARCH)
 	}
 	return nil
 }
 
-// built completes the version with data from the build: the tag, if the version is between two releases, and the start
-// of the commit. It also returns the whole commit.
-func built(version string, info *debug.BuildInfo) (full, commit string) {
+// versionFromBuild returns version with `+` and the abbreviated commit from info appended, and the full commit. A
+// version that ends in `-dev` is replaced by the tag, if the program was built from one.
+func versionFromBuild(version string, info *debug.BuildInfo) (full, commit string) {
 	settings := map[string]string{"vcs.revision": "unknown"}
 	for _, setting := range info.Settings {
 		settings[setting.Key] = setting.Value
@@ -33,7 +33,7 @@ func built(version string, info *debug.BuildInfo) (full, commit string) {
 	tag, isTag := strings.CutPrefix(info.Main.Version, "v")
 	tag, _, _ = strings.Cut(tag, "+")
 	if isTag && !strings.HasSuffix(tag, short) && strings.HasSuffix(version, "-dev") {
-		version = tag // without a tag, the version of Go ends with the commit
+		version = tag // a real tag, since Go's pseudo-versions end with the commit
 	}
 	return version + "+" + short, commit
 }

@@ -12,34 +12,34 @@ import (
 	"tailor/render/engine"
 )
 
-// watch renders after each change, and prints what the change led to.
+// watch renders after each change, and prints which files changed and what was written or removed.
 func (s *run) watch(ctx context.Context) {
-	later, failed, printed := false, false, "" // of the round before
-	s.found = engine.Watch(ctx, s.options(), s.renderOptions(), func(round engine.Round) {
+	isRerun, failed, lastProblems := false, false, "" // the state after the previous round
+	s.diags = engine.Watch(ctx, s.options(), s.renderOptions(), func(round engine.Round) {
 		if r := round.Rendered; r != nil && r.Changes != nil {
-			s.wrote(r, !later)
+			s.printWriteSummary(r, !isRerun)
 		}
 		var problems strings.Builder
 		_ = round.Diagnostics.Print(&problems, s.style) // a Builder does not fail
 		line := ""
 		switch {
-		case s.is("quiet"):
-		case later:
+		case s.isOn("quiet"):
+		case isRerun:
 			line = describeRound(round, failed)
 		default:
-			line = "watching `" + diag.Clean(relpath.FromHere(round.Root)) + "`, until Ctrl-C\n"
+			line = "watching `" + diag.Clean(relpath.FromCwd(round.Root)) + "`, until Ctrl-C\n"
 		}
-		if line != "" || problems.String() != printed {
+		if line != "" || problems.String() != lastProblems {
 			fmt.Fprint(s.err, problems.String()+line)
 		}
-		later, failed, printed = true, round.Diagnostics.Err() != nil, problems.String()
+		isRerun, failed, lastProblems = true, round.Diagnostics.Err() != nil, problems.String()
 	})
 }
 
 // describeRound returns a line with the cause and the effect of a round. It is "" if no source changed and nothing
 // happened.
 func describeRound(round engine.Round, failedBefore bool) string {
-	paths, effect := round.Sources, effectOf(round.Rendered)
+	paths, effect := round.Sources, describeChanges(round.Rendered)
 	if n := len(round.Diagnostics.Errors()); n > 0 {
 		effect = "failed, " + diag.Count(n, "error")
 	}
@@ -51,17 +51,18 @@ func describeRound(round engine.Round, failedBefore bool) string {
 	}
 	names := make([]string, len(paths))
 	for i, name := range paths {
-		names[i] = diag.Clean(relpath.FromHere(name))
+		names[i] = diag.Clean(relpath.FromCwd(name))
 	}
-	cause := diag.First(3, names)
+	cause := diag.JoinFirst(3, names)
 	if round.Lost {
 		cause = "many files"
 	}
 	return cause + " → " + cmp.Or(effect, "nothing to write") + "\n"
 }
 
-// effectOf lists what was written and removed: the slugs of configs and the paths of assets.
-func effectOf(r *engine.Rendered) string {
+// describeChanges lists the files that r wrote and removed, configs by slug and assets by path. It returns "" if there
+// are none.
+func describeChanges(r *engine.Rendered) string {
 	if r == nil || r.Changes == nil {
 		return ""
 	}
@@ -73,12 +74,12 @@ func effectOf(r *engine.Rendered) string {
 			if ch.Image != "" {
 				name = strings.TrimSuffix(path.Base(name), ".yaml")
 			}
-			if action(ch) == done {
+			if fileAction(ch) == done {
 				names = append(names, name)
 			}
 		}
 		if len(names) > 0 {
-			parts = append(parts, diag.Count(len(names), "file")+" "+done+" ("+diag.First(3, names)+")")
+			parts = append(parts, diag.Count(len(names), "file")+" "+done+" ("+diag.JoinFirst(3, names)+")")
 		}
 	}
 	return strings.Join(parts, ", ")

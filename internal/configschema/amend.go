@@ -12,36 +12,38 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// amended returns the schema that Image Customizer publishes with the documented keys and short forms that it lacks.
-// Any other schema stays as it is.
-func amended(root *yamltree.Node) *yamltree.Node {
-	if !isOfIC(root) {
+// patchICSchema adds the documented keys and short forms that Image Customizer's published schema lacks. It returns any
+// other schema unchanged.
+func patchICSchema(root *yamltree.Node) *yamltree.Node {
+	if !isICSchema(root) {
 		return root
 	}
-	texts := typed("array", yamledit.Entry("items", typed("string"))) // all keys that it lacks are lists of paths
+	// all keys that it lacks are lists of paths
+	stringList := typeSchema("array", yamledit.Entry("items", typeSchema("string")))
 	ic.Config.Walk(func(_ []string, m *ic.Type) {
 		for _, key := range m.Keys {
 			if key.NotInSchema && root.Get("$defs").Get(m.Name).Get("properties").Get(key.Name) == nil {
-				root = with(root, texts, "$defs", m.Name, "properties", key.Name)
+				root = withValueAt(root, stringList, "$defs", m.Name, "properties", key.Name)
 			}
 		}
 		if m.OrText {
-			root = with(root, list(text("object"), text("string")), "$defs", m.Name, "type")
+			root = withValueAt(root, newList(newString("object"), newString("string")), "$defs", m.Name, "type")
 		}
 	})
 	return root
 }
 
-func isOfIC(root *yamltree.Node) bool {
+// isICSchema reports whether root has the `$id` of the schema that Image Customizer publishes.
+func isICSchema(root *yamltree.Node) bool {
 	return root.Get("$id") != nil && strings.HasSuffix(root.Get("$id").Value, ic.SchemaID)
 }
 
-// isAcceptedByIC reports whether only its schema refuses a value, and not Image Customizer itself. It takes a key with
-// null for a missing one, and any scalar for a text.
-func (f *files) isAcceptedByIC(bad failure, tree *yamltree.Node) bool {
-	file, _, _ := strings.Cut(bad.part, "#")
+// isAcceptedByIC reports whether bad is a failure of Image Customizer's schema for a value that Image Customizer itself
+// accepts. The program treats a null as a missing key, and any scalar as a string.
+func (f *schemaFiles) isAcceptedByIC(bad failure, tree *yamltree.Node) bool {
+	file, _, _ := strings.Cut(bad.schemaURL, "#")
 	n := tree.At(bad.path)
-	if n == nil || n.Kind != yamltree.Scalar || !isOfIC(f.at(file+"#")) {
+	if n == nil || n.Kind != yamltree.Scalar || !isICSchema(f.subschemaAt(file+"#")) {
 		return false
 	}
 	switch k := bad.kind.(type) {
@@ -53,19 +55,19 @@ func (f *files) isAcceptedByIC(bad failure, tree *yamltree.Node) bool {
 	return n.IsNull()
 }
 
-// with returns a tree with a value at the last of some keys. It changes nothing if a map on the way is missing.
-func with(n, v *yamltree.Node, keys ...string) *yamltree.Node {
+// withValueAt returns a copy of n with v at the path keys. It returns n itself if a parent map is missing.
+func withValueAt(n, v *yamltree.Node, keys ...string) *yamltree.Node {
 	at := yamledit.Keys(keys...)
-	if around := n.At(at[:len(at)-1]); around == nil || around.Kind != yamltree.Map {
+	if parent := n.At(at[:len(at)-1]); parent == nil || parent.Kind != yamltree.Map {
 		return n
 	}
 	return yamledit.With(n, at, v)
 }
 
-func object(entries ...yamltree.Entry) *yamltree.Node { return yamltree.NewMap(entries, source.Span{}) }
+func newMap(entries ...yamltree.Entry) *yamltree.Node { return yamltree.NewMap(entries, source.Span{}) }
 
-func list(items ...*yamltree.Node) *yamltree.Node { return yamltree.NewList(items, source.Span{}) }
+func newList(items ...*yamltree.Node) *yamltree.Node { return yamltree.NewList(items, source.Span{}) }
 
-func text(s string) *yamltree.Node {
+func newString(s string) *yamltree.Node {
 	return yamltree.NewString(s, yamltree.DoubleQuoted, source.Span{})
 }

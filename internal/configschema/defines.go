@@ -8,17 +8,17 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// Defines reports whether the schema names the place at a path, as opposed to allowing it among any others, and whether
-// it restricts the values there.
-func (s *Schema) Defines(path yamltree.Path) (place, values bool) {
-	parts := withCombined(nil, s.root)
+// Defines reports whether the schema declares the key or item at path, instead of merely allowing any key there, and
+// whether it restricts the value with `enum`, `const` or `pattern`.
+func (s *Schema) Defines(path yamltree.Path) (declared, restricted bool) {
+	parts := appendApplicable(nil, s.root)
 	for _, step := range path {
 		var below []*jsonschema.Schema
 		for _, part := range parts {
 			if step.Index >= 0 {
-				below = withCombined(below, itemsOf(part))
+				below = appendApplicable(below, itemsOf(part))
 			} else {
-				below = withCombined(below, part.Properties[step.Key])
+				below = appendApplicable(below, part.Properties[step.Key])
 			}
 		}
 		parts = below
@@ -28,14 +28,15 @@ func (s *Schema) Defines(path yamltree.Path) (place, values bool) {
 	})
 }
 
-// withCombined appends a part, which may be nil, and all parts that it applies to the same value.
-func withCombined(parts []*jsonschema.Schema, s *jsonschema.Schema) []*jsonschema.Schema {
+// appendApplicable appends s, which may be nil, and each subschema that s applies to the same value through `$ref`,
+// `then`, `else`, `allOf`, `anyOf` or `oneOf`. It skips those that parts already has.
+func appendApplicable(parts []*jsonschema.Schema, s *jsonschema.Schema) []*jsonschema.Schema {
 	if s == nil || slices.Contains(parts, s) {
 		return parts
 	}
 	parts = append(parts, s)
 	for _, other := range slices.Concat([]*jsonschema.Schema{s.Ref, s.Then, s.Else}, s.AllOf, s.AnyOf, s.OneOf) {
-		parts = withCombined(parts, other)
+		parts = appendApplicable(parts, other)
 	}
 	return parts
 }

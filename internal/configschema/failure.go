@@ -12,45 +12,45 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// failure is one keyword that one value breaks.
+// failure is one schema keyword that one value violates.
 type failure struct {
-	path    yamltree.Path
-	part    string // the location of the part of the schema with the keyword
-	kind    jsonschema.ErrorKind
-	choices [][]failure // of `anyOf` and `oneOf`: why each alternative does not fit
+	path      yamltree.Path
+	schemaURL string // of the subschema that has the keyword
+	kind      jsonschema.ErrorKind
+	choices   [][]failure // of `anyOf` and `oneOf`: why each alternative does not fit
 }
 
-// failuresOf flattens what the library says about the value n at a path.
-func failuresOf(err error, n *yamltree.Node, path yamltree.Path) []failure {
+// flattenFailures converts err, the library's tree of validation errors for the value n at path, to a flat list.
+func flattenFailures(err error, n *yamltree.Node, path yamltree.Path) []failure {
 	e, ok := errors.AsType[*jsonschema.ValidationError](err)
 	if !ok {
 		return nil
 	}
-	f := failure{path: slices.Concat(path, locate(n, e.InstanceLocation)), part: e.SchemaURL, kind: e.ErrorKind}
+	f := failure{path: slices.Concat(path, resolvePointer(n, e.InstanceLocation)), schemaURL: e.SchemaURL, kind: e.ErrorKind}
 	causes := make([][]failure, len(e.Causes))
 	for i, cause := range e.Causes {
-		causes[i] = failuresOf(cause, n, path)
+		causes[i] = flattenFailures(cause, n, path)
 	}
 	var out []failure
 	switch k := e.ErrorKind.(type) {
 	case *kind.Schema, *kind.Group, *kind.Reference, *kind.AllOf:
-		return withoutEchoes(slices.Concat(causes...))
+		return withoutFollowUps(slices.Concat(causes...))
 	case *kind.AnyOf, *kind.OneOf:
-		return f.choose(causes)
+		return f.pickAlternative(causes)
 	case *kind.AdditionalProperties:
 		for _, key := range k.Properties {
-			out = append(out, failure{path: f.path.Key(key), part: f.part, kind: k})
+			out = append(out, failure{path: f.path.Key(key), schemaURL: f.schemaURL, kind: k})
 		}
 		return out
 	case *kind.Required:
 		for _, key := range k.Missing {
-			out = append(out, failure{path: f.path, part: f.part, kind: &kind.Required{Missing: []string{key}}})
+			out = append(out, failure{path: f.path, schemaURL: f.schemaURL, kind: &kind.Required{Missing: []string{key}}})
 		}
 		return out
 	case *kind.PropertyNames: // the library overwrites this location later, and only its length is right
 		yamltree.Path{{Index: -1, Wild: yamltree.Deep}}.Each(n, func(below yamltree.Path, m *yamltree.Node) {
 			if out == nil && len(below) == len(e.InstanceLocation) && m.Get(k.Property) != nil {
-				out = []failure{{path: slices.Concat(path, below).Key(k.Property), part: f.part, kind: k}}
+				out = []failure{{path: slices.Concat(path, below).Key(k.Property), schemaURL: f.schemaURL, kind: k}}
 			}
 		})
 		if out != nil {
@@ -60,19 +60,20 @@ func failuresOf(err error, n *yamltree.Node, path yamltree.Path) []failure {
 	return []failure{f}
 }
 
-// withoutEchoes drops the failures of `unevaluatedProperties` and `unevaluatedItems` beside others: the keys of a part
-// that fails count as not evaluated.
-func withoutEchoes(all []failure) []failure {
-	isEcho := func(f failure) bool { return strings.Contains(f.part, "/unevaluated") }
-	if rest := slices.DeleteFunc(slices.Clone(all), isEcho); len(rest) > 0 {
+// withoutFollowUps drops the failures of `unevaluatedProperties` and `unevaluatedItems` if there are other failures.
+// They follow from those, because the keys of a subschema that fails are considered unevaluated.
+func withoutFollowUps(all []failure) []failure {
+	isFollowUp := func(f failure) bool { return strings.Contains(f.schemaURL, "/unevaluated") }
+	if rest := slices.DeleteFunc(slices.Clone(all), isFollowUp); len(rest) > 0 {
 		return rest
 	}
 	return all
 }
 
-// choose returns the failures of the alternative that was probably meant: the others want another type, or another
-// value of a key that tells them apart. Otherwise it returns f with all choices.
-func (f failure) choose(choices [][]failure) []failure {
+// pickAlternative returns the failures of the `anyOf` or `oneOf` alternative that was probably meant: all others want
+// another type, or another value of a discriminator key. If all want another type, it returns one type failure.
+// Otherwise it returns f with all choices.
+func (f failure) pickAlternative(choices [][]failure) []failure {
 	var types kind.Type
 	var ofType, meant [][]failure
 	for _, choice := range choices {
@@ -80,7 +81,7 @@ func (f failure) choose(choices [][]failure) []failure {
 			types = kind.Type{Got: k.Got, Want: append(types.Want, k.Want...)}
 			continue
 		}
-		if ofType = append(ofType, choice); !slices.ContainsFunc(choice, f.isToldApartBy) {
+		if ofType = append(ofType, choice); !slices.ContainsFunc(choice, f.failsDiscriminator) {
 			meant = append(meant, choice)
 		}
 	}
@@ -97,7 +98,9 @@ func (f failure) choose(choices [][]failure) []failure {
 	return []failure{f}
 }
 
-func (f failure) isToldApartBy(cause failure) bool {
+// failsDiscriminator reports whether cause is a `const` or `enum` failure of a direct child of f's value. Such a key,
+// like `type`, usually selects the alternative.
+func (f failure) failsDiscriminator(cause failure) bool {
 	switch cause.kind.(type) {
 	case *kind.Const, *kind.Enum:
 		return len(cause.path) == len(f.path)+1
@@ -108,6 +111,6 @@ func (f failure) isToldApartBy(cause failure) bool {
 // compare orders failures by their paths. The library has no fixed order.
 func (f failure) compare(other failure) int {
 	byStep := func(a, b yamltree.Step) int { return cmp.Or(a.Index-b.Index, strings.Compare(a.Key, b.Key)) }
-	return cmp.Or(slices.CompareFunc(f.path, other.path, byStep), strings.Compare(f.part, other.part),
+	return cmp.Or(slices.CompareFunc(f.path, other.path, byStep), strings.Compare(f.schemaURL, other.schemaURL),
 		slices.Compare(f.kind.KeywordPath(), other.kind.KeywordPath()))
 }

@@ -17,12 +17,13 @@ import (
 // Violation is one way in which a tree breaks a schema.
 type Violation struct {
 	Code diag.Code
-	// Path leads to the wrong value. With AtKey, its last key is what is wrong.
+	// Path leads to the wrong value. If AtKey is set, the last key of Path is wrong, and not its value.
 	Path  yamltree.Path
 	AtKey bool
 	Help  string
 	Notes []string
-	// Rule is the broken part of the schema. It is set only if the message does not say what the schema wants.
+	// Rule is the span of the violated keyword or subschema. It is set only if the message does not say what the schema
+	// requires.
 	Rule source.Span
 
 	missing yamltree.Path // the key that the value lacks, if any
@@ -42,10 +43,10 @@ func (v Violation) Message(root yamltree.Path) string {
 	return "it " + v.text
 }
 
-// violations words the first failures of a tree.
-func (f *files) violations(failures []failure, tree *yamltree.Node, most int) []Violation {
+// violations sorts failures, which are those of tree, by path, and converts the first limit of them to Violations.
+func (f *schemaFiles) violations(failures []failure, tree *yamltree.Node, limit int) []Violation {
 	slices.SortStableFunc(failures, failure.compare)
-	out := make([]Violation, min(len(failures), most))
+	out := make([]Violation, min(len(failures), limit))
 	for i := range out {
 		out[i] = f.violation(failures[i], tree.At(failures[i].path))
 		for _, choice := range failures[i].choices {
@@ -55,42 +56,43 @@ func (f *files) violations(failures []failure, tree *yamltree.Node, most int) []
 	return out
 }
 
-// violation words a failure of the value n.
-func (f *files) violation(bad failure, n *yamltree.Node) Violation {
-	v, part := Violation{Code: CodeViolation, Path: bad.path}, f.at(bad.part)
+// violation converts bad, a failure of the value n, to a Violation with a message and a help.
+func (f *schemaFiles) violation(bad failure, n *yamltree.Node) Violation {
+	v, part := Violation{Code: CodeViolation, Path: bad.path}, f.subschemaAt(bad.schemaURL)
 	switch k := bad.kind.(type) {
 	case *kind.AdditionalProperties:
 		v.AtKey, v.text, v.Help = true, "is not allowed: the schema knows no such key", "remove it"
 		if known := part.Get("properties").Keys(); len(known) > 0 {
-			v.Help = diag.Choose(bad.path[len(bad.path)-1].Key, "key", known)
+			v.Help = diag.SuggestOrList(bad.path[len(bad.path)-1].Key, "key", known)
 		}
 	case *kind.FalseSchema, *kind.PropertyNames:
-		v.AtKey, v.text, v.Help, v.Rule = true, "is not allowed", "remove or rename it", place(part, "")
+		v.AtKey, v.text, v.Help, v.Rule = true, "is not allowed", "remove or rename it", keywordSpan(part, "")
 	case *kind.Required:
 		v.missing, v.text, v.Help = v.missing.Key(k.Missing[0]), "is missing", "add it"
 	case *kind.Type:
-		v.text, v.Help = wrongType(k, n), typeHelp(k.Want, n, part)
+		v.text, v.Help = typeMessage(k, n), typeHelp(k.Want, n, part)
 	case *kind.Enum:
-		v.text, v.Help = notAmong(k.Want, n)
+		v.text, v.Help = enumMessage(k.Want, n)
 	case *kind.Const:
-		v.text, v.Help = notAmong([]any{k.Want}, n)
+		v.text, v.Help = enumMessage([]any{k.Want}, n)
 	case *kind.Pattern:
-		v.text = "must match `" + k.Want + "`, which " + shown(n) + " does not"
+		v.text = "must match `" + k.Want + "`, which " + describeValue(n) + " does not"
 	case *kind.Format:
 		v.text = "must have the format `" + k.Want + "`: " + k.Err.Error()
 	case *kind.RefCycle:
-		v.Code, v.text, v.Rule = CodeReference, "cannot be checked: a `$ref` leads back to itself", place(part, "$ref")
+		v.Code, v.text, v.Rule = CodeReference, "cannot be checked: a `$ref` leads back to itself", keywordSpan(part, "$ref")
 		v.Help = "remove that `$ref`, or move it below `properties` or `items`"
 	default:
-		if v.text = beyondLimit(bad, n); v.text == "" {
-			v.text, v.Rule = otherKeyword(bad, part)
+		if v.text = limitMessage(bad, n); v.text == "" {
+			v.text, v.Rule = genericMessage(bad, part)
 		}
 	}
 	return v
 }
 
-// otherKeyword words a failure that the reader has to look up in the schema.
-func otherKeyword(bad failure, part *yamltree.Node) (string, source.Span) {
+// genericMessage returns the message for a failure that has no wording of its own, and the span of the keyword in the
+// subschema part, where the user can look up the rule.
+func genericMessage(bad failure, part *yamltree.Node) (string, source.Span) {
 	keyword := append(bad.kind.KeywordPath(), "not")[0] // the library does not name `not`
 	message := "breaks `" + keyword + "` of the schema"
 	if len(bad.choices) > 0 {
@@ -98,11 +100,12 @@ func otherKeyword(bad failure, part *yamltree.Node) (string, source.Span) {
 	} else if keyword == "oneOf" {
 		message = "fits more than one of the alternatives of `oneOf`"
 	}
-	return message, place(part, keyword)
+	return message, keywordSpan(part, keyword)
 }
 
-// place returns the place of a keyword, or else of its part of the schema, which may be nil.
-func place(part *yamltree.Node, keyword string) source.Span {
+// keywordSpan returns the span of keyword in the subschema part, or the span of part if it lacks keyword. For a nil
+// part it returns the zero Span.
+func keywordSpan(part *yamltree.Node, keyword string) source.Span {
 	if part == nil {
 		return source.Span{}
 	}
@@ -112,10 +115,11 @@ func place(part *yamltree.Node, keyword string) source.Span {
 	return part.Shown(nil)
 }
 
-// beyondLimit words a failure of a number, a length or a count. It returns "" for others.
-func beyondLimit(bad failure, n *yamltree.Node) string {
+// limitMessage returns the message for a violated limit on a number, a length or a count, for duplicate items, or for a
+// missing dependent key. It returns "" for other failures.
+func limitMessage(bad failure, n *yamltree.Node) string {
 	number := func(relation string, limit, got *big.Rat) string {
-		message := "must be " + relation + " " + decimal(limit) + ", not " + shown(n)
+		message := "must be " + relation + " " + decimal(limit) + ", not " + describeValue(n)
 		if decimal(got) != n.Value {
 			message += ", which is " + decimal(got)
 		}
@@ -142,7 +146,7 @@ func beyondLimit(bad failure, n *yamltree.Node) string {
 	case *kind.MaxItems:
 		return count("at most", k.Want, "item")
 	case *kind.UniqueItems:
-		return "has " + shown(n.Items[k.Duplicates[1]]) + " twice"
+		return "has " + describeValue(n.Items[k.Duplicates[1]]) + " twice"
 	case *kind.Dependency:
 		return "has `" + k.Prop + "`, so it needs " + diag.List(k.Missing)
 	case *kind.DependentRequired:
@@ -156,14 +160,16 @@ func decimal(r *big.Rat) string {
 	return r.FloatString(digits)
 }
 
-func shown(n *yamltree.Node) string {
+// describeValue describes n for a message: a scalar by its text, and other values as "a list" or "a map".
+func describeValue(n *yamltree.Node) string {
 	if n.Kind != yamltree.Scalar {
 		return "a " + n.Kind.String()
 	}
 	return directives.ShownText(n)
 }
 
-func notAmong(allowed []any, n *yamltree.Node) (message, help string) {
+// enumMessage returns the message and the help for a value n that is not one of allowed.
+func enumMessage(allowed []any, n *yamltree.Node) (message, help string) {
 	const most = 12
 	names := make([]string, len(allowed))
 	for i, v := range allowed {
@@ -175,7 +181,7 @@ func notAmong(allowed []any, n *yamltree.Node) (message, help string) {
 	}
 	choices := cmp.Or(diag.Either(names), "left out")
 	if len(names) > most {
-		choices = "one of " + diag.Some(names, most)
+		choices = "one of " + diag.ListAtMost(names, most)
 	}
-	return "must be " + choices + ", not " + shown(n), diag.Suggest(n.Value, names, "")
+	return "must be " + choices + ", not " + describeValue(n), diag.Suggest(n.Value, names, "")
 }

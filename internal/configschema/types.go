@@ -12,8 +12,8 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// wrongType words a failure of `type`.
-func wrongType(k *kind.Type, n *yamltree.Node) string {
+// typeMessage returns the message for a value n that violates `type`.
+func typeMessage(k *kind.Type, n *yamltree.Node) string {
 	nouns := map[string]string{
 		"null": "null", "boolean": "a boolean", "number": "a number", "integer": "an integer", "string": "a string",
 		"array": "a list", "object": "a map",
@@ -26,13 +26,13 @@ func wrongType(k *kind.Type, n *yamltree.Node) string {
 	}
 	got := nouns[k.Got]
 	if n.Kind == yamltree.Scalar && !n.IsNull() {
-		got = "the " + k.Got + " " + shown(n)
+		got = "the " + k.Got + " " + describeValue(n)
 	}
 	return "must be " + strings.Join(want, " or ") + ", not " + got
 }
 
-// typeHelp says how to write a value with one of the wanted types. Image Customizer's reader converts many such values
-// itself, so the help keeps their meaning.
+// typeHelp explains how to write n with one of the types in want, which the subschema part requires. Image Customizer's
+// decoder converts many such values itself, so the help preserves their meaning.
 func typeHelp(want []string, n, part *yamltree.Node) string {
 	if n.IsNull() {
 		return "give it a value, or remove it"

@@ -9,19 +9,20 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// value returns a tree as the library takes it. Scalars that JSON lacks, such as dates and `.inf`, become strings.
-func value(n *yamltree.Node) any {
+// jsonValue converts n to the maps, slices and scalars that the library validates. Scalars that JSON lacks, such as
+// dates and `.inf`, become strings.
+func jsonValue(n *yamltree.Node) any {
 	switch {
 	case n.Kind == yamltree.Map:
 		out := make(map[string]any, len(n.Entries))
 		for _, e := range n.Entries {
-			out[e.Key.Name] = value(e.Value)
+			out[e.Key.Name] = jsonValue(e.Value)
 		}
 		return out
 	case n.Kind == yamltree.List:
 		out := make([]any, len(n.Items))
 		for i, item := range n.Items {
-			out[i] = value(item)
+			out[i] = jsonValue(item)
 		}
 		return out
 	case n.Type == yamltree.Null:

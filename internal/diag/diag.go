@@ -1,8 +1,8 @@
 // Package diag has the errors and warnings of tailor, and prints them.
 //
-// A [Diagnostic] is a value with a severity, a stable code, a message, a primary place, and if they help, other labeled
-// places, notes and a help. Code collects diagnostics in a [Report] and goes on, to find more. Only the printers of
-// this package turn them into text.
+// A [Diagnostic] is a value with a severity, a stable code, a message, a primary place, and optionally other labeled
+// places, notes and a help text. Callers collect diagnostics in a [Report] and continue, to find more. Only the
+// printers of this package turn them into text.
 //
 //	report.Add(diag.Diagnostic{
 //		Code:    CodeDuplicateKey,
@@ -53,7 +53,7 @@ type Label struct {
 	Span source.Span
 	// Text says what is at the place; it may be empty.
 	Text string
-	// Via has the places of the `$include`s that brought in the file, the innermost first.
+	// Via holds the spans of the `$include`s that the file came from, the innermost first.
 	Via []source.Span
 }
 
@@ -71,7 +71,7 @@ type Diagnostic struct {
 	Help string
 	// Cells are the cells with this fault, in order. Nil means that it does not depend on a cell. A Report sets it.
 	Cells []string
-	// Where says in a few words which cells these are, see [Report].
+	// Where summarizes Cells, as in `2 of 4 cells: edition=pro`; it may be empty. [Report.All] sets it.
 	Where string
 }
 
@@ -90,7 +90,8 @@ func Warn(code Code, at source.Span, message, help string) Diagnostic {
 // Error returns the code and the message, without the place.
 func (d *Diagnostic) Error() string { return string(d.Code) + ": " + d.Message }
 
-// Join joins the errors among some diagnostics. It returns nil if there are none.
+// Join combines the diagnostics of severity Error into one error, and ignores warnings. It returns nil if there are no
+// errors.
 func Join(all []Diagnostic) error {
 	var out []error
 	for _, d := range all {
@@ -101,7 +102,7 @@ func Join(all []Diagnostic) error {
 	return errors.Join(out...)
 }
 
-// Split returns the diagnostics in an error, which may be a joined one, and the other errors.
+// Split separates err, which may be the result of [errors.Join], into its diagnostics and the remaining errors.
 func Split(err error) (found []Diagnostic, rest error) {
 	if joined, ok := err.(interface{ Unwrap() []error }); ok {
 		for _, err := range joined.Unwrap() {
@@ -124,13 +125,13 @@ func (d *Diagnostic) Primary() Label {
 	return d.Labels[0]
 }
 
-// places returns the labels that have a place.
-func (d *Diagnostic) places() []Label {
+// locatedLabels returns the labels whose span is not zero.
+func (d *Diagnostic) locatedLabels() []Label {
 	return slices.DeleteFunc(slices.Clone(d.Labels), func(l Label) bool { return l.Span.IsZero() })
 }
 
-// remarks returns the lines after the labels: cells, notes and help.
-func (d *Diagnostic) remarks() []string {
+// footers returns the texts that are printed below the labels: the affected cells, the notes and the help.
+func (d *Diagnostic) footers() []string {
 	var out []string
 	switch n := len(d.Cells); n {
 	case 0:
@@ -158,39 +159,39 @@ type Report struct {
 	Strict bool
 	// Off silences warnings by code. It does not silence errors.
 	Off map[Code]bool
-	// Where says which cells have some names, as in `2 of 4 cells: edition=pro`; "" when there is nothing to say. It may
+	// Where summarizes the named cells, as in `2 of 4 cells: edition=pro`, or returns "" if it has no summary. It may
 	// be nil.
 	Where func(cells []string) string
 
-	list   []Diagnostic
-	index  map[string]int     // of list, by key
-	struck map[[2]string]bool // key and cell of what was recorded in a cell
+	list       []Diagnostic
+	index      map[string]int     // position in list, by Diagnostic.dedupKey
+	seenInCell map[[2]string]bool // the pairs of dedupKey and cell that are already recorded
 }
 
 // Add adds diagnostics that do not depend on a cell. It ignores repeated ones.
 func (r *Report) Add(ds ...Diagnostic) { r.AddIn("", ds...) }
 
-// AddIn adds diagnostics of one cell. A fault in several cells is kept once, with all of them. The same holds for a
-// fault in a file that is included several times.
+// AddIn adds diagnostics that occurred in the named cell. A fault that occurs in several cells is stored once, with the
+// list of those cells. A fault in a file that is included several times is also stored once.
 func (r *Report) AddIn(cell string, ds ...Diagnostic) {
 	for _, d := range ds {
 		if d.Severity == Warning && r.Off[d.Code] {
 			continue
 		}
 		if r.index == nil {
-			r.index, r.struck = map[string]int{}, map[[2]string]bool{}
+			r.index, r.seenInCell = map[string]int{}, map[[2]string]bool{}
 		}
-		key := d.key()
+		key := d.dedupKey()
 		i, ok := r.index[key]
 		if !ok {
 			i = len(r.list)
 			r.index[key] = i
 			r.list = append(r.list, d)
 		} else if d.compareVia(&r.list[i]) < 0 {
-			r.list[i].Labels = d.Labels // of the first include in the files
+			r.list[i].Labels = d.Labels // keep the include that comes first in source order
 		}
-		if at := [2]string{key, cell}; cell != "" && !r.struck[at] {
-			r.struck[at] = true
+		if at := [2]string{key, cell}; cell != "" && !r.seenInCell[at] {
+			r.seenInCell[at] = true
 			r.list[i].Cells = append(r.list[i].Cells, cell)
 		}
 	}
@@ -220,7 +221,7 @@ func (r *Report) All() []Diagnostic {
 		if order := a.Primary().Span.Compare(b.Primary().Span); order != 0 {
 			return order // making keys is slow
 		}
-		return strings.Compare(a.key(), b.key())
+		return strings.Compare(a.dedupKey(), b.dedupKey())
 	})
 	if r.Strict {
 		for i := range all {
@@ -230,8 +231,8 @@ func (r *Report) All() []Diagnostic {
 	return all
 }
 
-// key returns a text that is the same for a fault in all cells, and through all includes.
-func (d *Diagnostic) key() string {
+// dedupKey identifies a fault by its code, message, path and labels. It ignores the cells and the chains of includes.
+func (d *Diagnostic) dedupKey() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s %q %q", d.Code, d.Message, d.Path)
 	for _, l := range d.Labels {
@@ -244,7 +245,7 @@ func (d *Diagnostic) key() string {
 	return b.String()
 }
 
-// compareVia compares the includes of two diagnostics with the same key.
+// compareVia orders two diagnostics with the same dedupKey by the include chains of their labels.
 func (d *Diagnostic) compareVia(other *Diagnostic) int {
 	for i, l := range d.Labels {
 		if c := slices.CompareFunc(l.Via, other.Labels[i].Via, source.Span.Compare); c != 0 {
@@ -254,10 +255,11 @@ func (d *Diagnostic) compareVia(other *Diagnostic) int {
 	return 0
 }
 
-// HasErrors reports whether the run fails.
+// HasErrors reports whether the run fails: r has an error, or r is Strict and has a warning.
 func (r *Report) HasErrors() bool { return r.Strict && len(r.list) > 0 || r.Errors() > 0 }
 
-// Errors returns the number of errors. It never counts warnings, so a run with Strict finds the same problems.
+// Errors returns the number of errors. It does not count warnings even if r is Strict, so that a strict run continues
+// as far as any other and finds the same problems.
 func (r *Report) Errors() int {
 	n := 0
 	for i := range r.list {

@@ -11,12 +11,13 @@ type entry struct {
 	Diagnostic
 }
 
-// withoutRepeats joins the diagnostics that read the same at the same places, and so differ only in path and cells.
-func withoutRepeats(all []entry) (out []entry) {
+// mergeDuplicates merges the diagnostics that have the same code, message and labels, and so differ only in path and
+// cells. It clears Path, and keeps diagnostics without labels separate.
+func mergeDuplicates(all []entry) (out []entry) {
 	first := map[string]int{}
 	for _, d := range all {
 		d.Diagnostic.Path = ""
-		key := d.Revision + " " + d.Prefix + " " + d.key()
+		key := d.Revision + " " + d.Prefix + " " + d.dedupKey()
 		i, isRepeat := first[key]
 		if !isRepeat || len(d.Labels) == 0 {
 			first[key], out = len(out), append(out, d)
@@ -35,8 +36,9 @@ func withoutRepeats(all []entry) (out []entry) {
 	return out
 }
 
-// cause returns a text that is the same for diagnostics which differ only in the words that their messages quote.
-func (d *Diagnostic) cause() string {
+// causeKey returns a key that is equal for diagnostics whose message and help differ only in the words that the message
+// quotes in backticks. Different "did you mean" suggestions give different keys.
+func (d *Diagnostic) causeKey() string {
 	parts, help := strings.Split(d.Message, "`"), strings.Split(d.Help, "`")
 	for i := 1; i < len(parts); i += 2 {
 		for k := 1; k < len(help); k += 2 {
@@ -49,36 +51,37 @@ func (d *Diagnostic) cause() string {
 	return title(d) + strings.Join(append(parts, help...), "`")
 }
 
-// byCause returns the first diagnostic of each cause that many have, with a note about the others. Errors with
-// different messages each need their own correction, so it takes more of them.
-func byCause(all []entry) (out []entry) {
-	const fewest, fewestErrors = 5, 10
+// groupByCause collapses each large group of diagnostics with the same causeKey into its first member, with a note
+// about the others. Errors with different messages each need their own correction, so their group must be larger to
+// collapse.
+func groupByCause(all []entry) (out []entry) {
+	const minGroup, minErrorGroup = 5, 10
 	groups := map[string][]*entry{}
 	for i := range all {
-		groups[all[i].cause()] = append(groups[all[i].cause()], &all[i])
+		groups[all[i].causeKey()] = append(groups[all[i].causeKey()], &all[i])
 	}
-	isOne := map[*entry]bool{}
+	collapses := map[*entry]bool{}
 	for _, group := range groups {
 		differs := func(d *entry) bool { return d.Severity == Error && d.Message != group[0].Message }
-		isOne[group[0]] = len(group) >= fewestErrors || len(group) >= fewest && !slices.ContainsFunc(group, differs)
+		collapses[group[0]] = len(group) >= minErrorGroup || len(group) >= minGroup && !slices.ContainsFunc(group, differs)
 	}
 	for i, d := range all {
-		switch group := groups[d.cause()]; {
-		case !isOne[group[0]]:
+		switch group := groups[d.causeKey()]; {
+		case !collapses[group[0]]:
 			out = append(out, d)
 		case group[0] == &all[i]:
-			d.Notes = append(slices.Clip(d.Notes), others(group))
+			d.Notes = append(slices.Clip(d.Notes), groupNote(group))
 			out = append(out, d)
 		}
 	}
 	return out
 }
 
-// others returns the note about the diagnostics of a group after the first.
-func others(group []*entry) string {
-	const mostListed = 10
-	lines := append(make([]string, 0, 1+mostListed), grouped(len(group)-1)+" more like this; `--all-errors` prints each")
-	for _, d := range group[1:min(len(group), 1+mostListed)] {
+// groupNote returns the note that counts the diagnostics of group after the first, and lists the places of up to ten.
+func groupNote(group []*entry) string {
+	const maxListed = 10
+	lines := append(make([]string, 0, 1+maxListed), formatThousands(len(group)-1)+" more like this; `--all-errors` prints each")
+	for _, d := range group[1:min(len(group), 1+maxListed)] {
 		line := d.Place(d.Primary().Span)
 		if d.Message != group[0].Message {
 			line += ": " + Clean(d.Message)

@@ -10,8 +10,9 @@ import (
 	"tailor/internal/source"
 )
 
-// place is a span as JSON. Names of files and command lines have no line, and includes no end.
-type place struct {
+// jsonLocation is the JSON form of a span. Spans in file names and command lines have no line, and include sites have
+// no end.
+type jsonLocation struct {
 	File      string `json:"file"`
 	Line      int    `json:"line,omitempty"`
 	Column    int    `json:"column"`
@@ -19,27 +20,27 @@ type place struct {
 	EndColumn int    `json:"endColumn,omitempty"`
 }
 
-// label is a label as JSON.
-type label struct {
-	place
+// jsonLabel is the JSON form of a [Label].
+type jsonLabel struct {
+	jsonLocation
 
-	Text    string  `json:"text"`
-	Primary bool    `json:"primary"`
-	Via     []place `json:"via"`
+	Text    string         `json:"text"`
+	Primary bool           `json:"primary"`
+	Via     []jsonLocation `json:"via"`
 }
 
-// json prints a diagnostic as an object in a list. Lists are never null.
-func (p Printer) json(d *Diagnostic) string {
-	labels := make([]label, 0, len(d.Labels))
-	for i, l := range d.places() {
-		o := label{place: p.start(l.Span), Text: l.Text, Primary: i == 0, Via: []place{}}
+// formatJSON returns d as a JSON object, indented as an element of an array. Empty lists are `[]`, never null.
+func (p Printer) formatJSON(d *Diagnostic) string {
+	labels := make([]jsonLabel, 0, len(d.Labels))
+	for i, l := range d.locatedLabels() {
+		o := jsonLabel{jsonLocation: p.startLocation(l.Span), Text: l.Text, Primary: i == 0, Via: []jsonLocation{}}
 		o.EndLine, o.EndColumn = l.Span.File.Position(max(l.Span.Start, l.Span.End))
 		if o.Line == 0 {
 			o.EndLine = 0
 		}
 		for _, site := range l.Via {
 			if !site.IsZero() {
-				o.Via = append(o.Via, p.start(site))
+				o.Via = append(o.Via, p.startLocation(site))
 			}
 		}
 		labels = append(labels, o)
@@ -49,14 +50,14 @@ func (p Printer) json(d *Diagnostic) string {
 	encoder.SetEscapeHTML(false)
 	encoder.SetIndent("  ", "  ")
 	err := encoder.Encode(struct {
-		Severity string   `json:"severity"`
-		Code     Code     `json:"code"`
-		Message  string   `json:"message"`
-		Path     string   `json:"path"`
-		Labels   []label  `json:"labels"`
-		Notes    []string `json:"notes"`
-		Help     string   `json:"help"`
-		Cells    []string `json:"cells"`
+		Severity string      `json:"severity"`
+		Code     Code        `json:"code"`
+		Message  string      `json:"message"`
+		Path     string      `json:"path"`
+		Labels   []jsonLabel `json:"labels"`
+		Notes    []string    `json:"notes"`
+		Help     string      `json:"help"`
+		Cells    []string    `json:"cells"`
 	}{
 		d.Severity.String(), d.Code, d.Message, d.Path, labels,
 		append([]string{}, d.Notes...), d.Help, append([]string{}, d.Cells...),
@@ -64,11 +65,12 @@ func (p Printer) json(d *Diagnostic) string {
 	if err != nil {
 		panic(err) // texts and numbers always are JSON
 	}
-	return "  " + printable(strings.TrimSpace(b.String()))
+	return "  " + escapeUnprintable(strings.TrimSpace(b.String()))
 }
 
-func (p Printer) start(s source.Span) place {
-	at := place{File: p.path(s.File)}
+// startLocation returns the file, line and column at which s starts.
+func (p Printer) startLocation(s source.Span) jsonLocation {
+	at := jsonLocation{File: p.path(s.File)}
 	at.Line, at.Column = s.Position()
 	if s.File.Kind != source.Content {
 		at.Line = 0
@@ -76,8 +78,8 @@ func (p Printer) start(s source.Span) place {
 	return at
 }
 
-// printable escapes the characters in JSON that are not printable.
-func printable(text string) string {
+// escapeUnprintable replaces the unprintable characters in a JSON text, other than line breaks, with `\uXXXX` escapes.
+func escapeUnprintable(text string) string {
 	var b strings.Builder
 	for _, r := range text {
 		if r == '\n' || strconv.IsPrint(r) {

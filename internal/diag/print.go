@@ -25,7 +25,7 @@ const (
 	// the end is exclusive. A place in the name of a file or on the command line has columns and no line. Characters
 	// that are not printable are escaped.
 	JSON Format = "json"
-	// GitHub is workflow commands. GitHub shows them at the lines of a pull request.
+	// GitHub is the workflow commands of GitHub Actions, which appear as annotations on the lines of a pull request.
 	GitHub Format = "github"
 )
 
@@ -37,15 +37,16 @@ type Printer struct {
 	Color bool
 	// Prefix is the path from the current directory to the root of the workspace.
 	Prefix string
-	// Dir is the path from the root of the workspace to the current directory, if that is inside. Paths are then
-	// relative to it, and Prefix does not count.
+	// Dir is the path from the root of the workspace to the current directory, if that is inside the workspace. Paths
+	// are then relative to Dir, and Prefix is ignored.
 	Dir string
 	// Revision is the git revision of the workspace, such as `HEAD~1`. Paths are then printed as
 	// `HEAD~1:gizmo/image.yaml`, and Prefix is the path from the top of the repository to the root.
 	Revision string
 	// Checkout is the path from the directory of a GitHub workflow to the current one. Annotations need it.
 	Checkout string
-	// All prints all diagnostics. Otherwise [Text] groups those of one cause, and only [JSON] has more than a hundred.
+	// All disables grouping and truncation. Without it, [Text] groups the diagnostics that have the same cause, and all
+	// formats except [JSON] stop after 100 diagnostics.
 	All bool
 }
 
@@ -58,8 +59,9 @@ type Part struct {
 // maxPrinted is how many diagnostics are printed without All.
 const maxPrinted = 100
 
-// Print writes the diagnostics of one or several workspaces, in the given order; use that of [Report.All]. If there are
-// too many, errors come first. The format is that of the first part with diagnostics. Without any, it writes nothing.
+// Print writes the diagnostics of one or several workspaces in the given order, which should be that of [Report.All].
+// If the output is truncated, errors come before warnings. The first part that has diagnostics selects the format. If
+// there are no diagnostics, Print writes nothing.
 func Print(w io.Writer, parts ...Part) error {
 	var all []entry
 	for _, part := range parts {
@@ -71,7 +73,7 @@ func Print(w io.Writer, parts ...Part) error {
 		return nil
 	}
 	first := all[0].Printer
-	all = first.condensed(all)
+	all = first.condense(all)
 	shown := len(all)
 	if first.Format != JSON && !first.All && shown > maxPrinted {
 		shown = maxPrinted
@@ -82,7 +84,7 @@ func Print(w io.Writer, parts ...Part) error {
 		printed = append(printed, d.print(first.Format, &d.Diagnostic))
 	}
 	if more := len(all) - shown; more > 0 {
-		printed = append(printed, "and "+grouped(more)+" more; `--all-errors` prints them\n")
+		printed = append(printed, "and "+formatThousands(more)+" more; `--all-errors` prints them\n")
 	}
 	text := strings.Join(printed, "")
 	switch first.Format {
@@ -98,33 +100,34 @@ func Print(w io.Writer, parts ...Part) error {
 	return nil
 }
 
-// condensed returns the diagnostics that the format shows. Editors and GitHub need each place.
-func (p Printer) condensed(all []entry) []entry {
+// condense merges duplicate diagnostics, except for JSON. It also groups them by cause, but only for the text format
+// without All, because editors and GitHub need every place.
+func (p Printer) condense(all []entry) []entry {
 	switch {
 	case p.Format == JSON:
 		return all
 	case p.All || p.Format == Short || p.Format == GitHub:
-		return withoutRepeats(all)
+		return mergeDuplicates(all)
 	}
-	return byCause(withoutRepeats(all))
+	return groupByCause(mergeDuplicates(all))
 }
 
-// print prints a diagnostic in a format.
+// print returns the text of d in the given format.
 func (p Printer) print(format Format, d *Diagnostic) string {
 	switch format {
 	case Short:
-		return p.short(d)
+		return p.formatShort(d)
 	case GitHub:
-		return p.github(d)
+		return p.formatGitHub(d)
 	case JSON:
-		return p.json(d)
+		return p.formatJSON(d)
 	default:
-		return p.text(d)
+		return p.formatText(d)
 	}
 }
 
-// short prints a diagnostic on one line.
-func (p Printer) short(d *Diagnostic) string {
+// formatShort returns d on one line, in the [Short] format.
+func (p Printer) formatShort(d *Diagnostic) string {
 	line := title(d) + ": " + Clean(d.Message) + "\n"
 	if at := d.Primary().Span; !at.IsZero() {
 		line = p.Place(at) + ": " + line
@@ -132,15 +135,15 @@ func (p Printer) short(d *Diagnostic) string {
 	return line
 }
 
-// title returns `error[T0401]`.
+// title returns the severity and the code of d, as in `error[T0401]`.
 func title(d *Diagnostic) string {
 	return d.Severity.String() + "[" + string(d.Code) + "]"
 }
 
-// github prints a diagnostic as a workflow command. Other places, notes and help become lines of its message.
-func (p Printer) github(d *Diagnostic) string {
+// formatGitHub returns d as a workflow command. Secondary places, notes and help become lines of its message.
+func (p Printer) formatGitHub(d *Diagnostic) string {
 	lines := []string{Clean(d.Message)}
-	for i, l := range d.places() {
+	for i, l := range d.locatedLabels() {
 		if i > 0 {
 			lines = append(lines, strings.TrimSuffix(p.Place(l.Span)+": "+Clean(l.Text), ": "))
 		} else if l.Text != "" {
@@ -150,18 +153,18 @@ func (p Printer) github(d *Diagnostic) string {
 			lines = append(lines, "included at "+p.Place(site))
 		}
 	}
-	for _, remark := range d.remarks() {
+	for _, remark := range d.footers() {
 		for line := range strings.SplitSeq(remark, "\n") {
 			lines = append(lines, Clean(line))
 		}
 	}
 	escape := strings.NewReplacer("%", "%25", "\r", "%0D", "\n", "%0A")
-	return "::" + d.Severity.String() + p.properties(d) + "::" + escape.Replace(strings.Join(lines, "\n")) + "\n"
+	return "::" + d.Severity.String() + p.githubProperties(d) + "::" + escape.Replace(strings.Join(lines, "\n")) + "\n"
 }
 
-// properties returns the place and the code of a workflow command. GitHub does not accept columns if a place has
-// several lines.
-func (p Printer) properties(d *Diagnostic) string {
+// githubProperties returns the properties of the workflow command for d: the file, the position, and the code as title.
+// It omits the columns of a span of several lines, because GitHub does not accept them.
+func (p Printer) githubProperties(d *Diagnostic) string {
 	var list []string
 	escape := strings.NewReplacer("%", "%25", "\r", "%0D", "\n", "%0A", ":", "%3A", ",", "%2C")
 	at := d.Primary().Span
@@ -200,6 +203,7 @@ func (p Printer) Place(s source.Span) string {
 // Path returns the path of a file from the current directory.
 func (p Printer) Path(f *source.File) string { return Clean(p.path(f)) }
 
+// path is [Printer.Path] without the escaping of unprintable characters.
 func (p Printer) path(f *source.File) string {
 	switch {
 	case f.Kind == source.CommandLine || f.Kind == source.OutputPath:

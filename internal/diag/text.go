@@ -15,45 +15,46 @@ import (
 const (
 	bold, red, yellow, blue = "\x1b[1m", "\x1b[1;31m", "\x1b[1;33m", "\x1b[1;34m"
 
-	maxShown = 160 // most characters to show of a source line
-	lead     = 30  // bytes to show before a mark in a longer line
-	ellipsis = "..."
+	maxLineRunes = 160 // most characters to show of a source line
+	leadingBytes = 30  // bytes to show before a mark in a longer line
+	ellipsis     = "..."
 )
 
 // frame writes a diagnostic in the text format.
 type frame struct {
 	Printer
 
-	out    strings.Builder
-	accent string // the colour of the severity
-	width  int    // of the line numbers
-	open   bool   // an empty line is due before the next text
+	out         strings.Builder
+	accent      string // the colour of the severity
+	gutterWidth int    // of the line numbers
+	gapPending  bool   // an empty row must be written before the next text
 }
 
-// mark is a label with its position on the line, in bytes, and in columns after the line is laid out.
+// mark is a label with its position in a source line. start and end are byte offsets until frame.writeMarkedLine
+// converts them to screen columns.
 type mark struct {
 	Label
 
 	primary    bool
 	line       int    // 0 for the name of a file or a command line
-	text       string // the line
+	lineText   string // the source line
 	start, end int
 }
 
-// text prints a diagnostic with its places.
-func (p Printer) text(d *Diagnostic) string {
-	f := &frame{Printer: p, accent: red, width: 2}
+// formatText returns d in the [Text] format, with source excerpts for its labels.
+func (p Printer) formatText(d *Diagnostic) string {
+	f := &frame{Printer: p, accent: red, gutterWidth: 2}
 	if d.Severity == Warning {
 		f.accent = yellow
 	}
 	f.out.WriteString(f.paint(f.accent, title(d)) + f.paint(bold, ": "+Clean(d.Message)) + "\n")
 	var excerpts [][]mark // one for each file and its includes
-	largest := 0
-	for i, l := range d.places() {
+	maxLine := 0
+	for i, l := range d.locatedLabels() {
 		m := newMark(l)
 		m.primary = i == 0
-		if m.shown() {
-			largest = max(largest, m.line)
+		if m.showsLine() {
+			maxLine = max(maxLine, m.line)
 		}
 		i := slices.IndexFunc(excerpts, func(e []mark) bool {
 			return e[0].Span.File.Path == l.Span.File.Path && (e[0].line == 0) == (m.line == 0) && slices.Equal(e[0].Via, l.Via)
@@ -64,92 +65,97 @@ func (p Printer) text(d *Diagnostic) string {
 			excerpts[i] = append(excerpts[i], m)
 		}
 	}
-	if largest > 0 {
-		f.width = len(strconv.Itoa(largest))
+	if maxLine > 0 {
+		f.gutterWidth = len(strconv.Itoa(maxLine))
 	}
 	arrow := "--> "
 	for _, marks := range excerpts {
-		f.excerpt(arrow, marks)
+		f.writeExcerpt(arrow, marks)
 		arrow = "::: "
 	}
-	for _, remark := range d.remarks() {
-		f.remark(remark)
+	for _, remark := range d.footers() {
+		f.writeFooter(remark)
 	}
 	return f.out.String()
 }
 
 func newMark(l Label) mark {
 	f := l.Span.File
-	m := mark{Label: l, text: f.Text}
+	m := mark{Label: l, lineText: f.Text}
 	offset := 0
 	if f.Kind == source.Content {
 		m.line, _ = f.Position(l.Span.Start)
-		m.text, offset = f.Line(m.line), f.Offset(m.line, 1)
+		m.lineText, offset = f.Line(m.line), f.Offset(m.line, 1)
 	}
-	m.start = min(max(l.Span.Start-offset, 0), len(m.text))
-	m.end = min(max(l.Span.End-offset, m.start), len(m.text))
+	m.start = min(max(l.Span.Start-offset, 0), len(m.lineText))
+	m.end = min(max(l.Span.End-offset, m.start), len(m.lineText))
 	return m
 }
 
-// shown reports whether to show the line. The whole name of a file is in the place already.
-func (m *mark) shown() bool {
-	whole := m.line == 0 && m.Span.File.Kind != source.CommandLine && m.start == 0 && m.end == len(m.text)
-	return m.Text != "" || m.text != "" && !whole
+// showsLine reports whether the source line of m is worth printing. For a label without text it is not, if the line is
+// empty or if m covers a whole file name, which the heading of the excerpt already shows.
+func (m *mark) showsLine() bool {
+	whole := m.line == 0 && m.Span.File.Kind != source.CommandLine && m.start == 0 && m.end == len(m.lineText)
+	return m.Text != "" || m.lineText != "" && !whole
 }
 
-// excerpt writes the lines of a file with marks.
-func (f *frame) excerpt(arrow string, marks []mark) {
-	f.setOff()
+// writeExcerpt writes a heading with arrow and the place of the first mark, then the marked lines, then the chain of
+// includes. All marks are in the same file.
+func (f *frame) writeExcerpt(arrow string, marks []mark) {
+	f.flushGap()
 	first := marks[0]
-	f.out.WriteString(strings.Repeat(" ", f.width) + f.paint(blue, arrow) + f.Place(first.Span) + "\n")
-	marks = slices.DeleteFunc(marks, func(m mark) bool { return !m.shown() })
+	f.out.WriteString(strings.Repeat(" ", f.gutterWidth) + f.paint(blue, arrow) + f.Place(first.Span) + "\n")
+	marks = slices.DeleteFunc(marks, func(m mark) bool { return !m.showsLine() })
 	slices.SortStableFunc(marks, func(a, b mark) int { return cmp.Or(a.line-b.line, a.start-b.start) })
 	if len(marks) > 0 {
-		f.bar("", "")
-		f.open = true
+		f.writeRow("", "")
+		f.gapPending = true
 	}
 	for i := 0; i < len(marks); {
 		if i > 0 {
-			f.between(first.Span.File, marks[i-1].line, marks[i].line)
+			f.writeBetween(first.Span.File, marks[i-1].line, marks[i].line)
 		}
-		i += f.line(marks[i:])
+		i += f.writeMarkedLine(marks[i:])
 	}
 	for _, site := range first.Via {
-		f.remark("included at " + f.Place(site))
+		f.writeFooter("included at " + f.Place(site))
 	}
-	f.open = f.open || len(first.Via) > 0
+	f.gapPending = f.gapPending || len(first.Via) > 0
 }
 
-// between writes a single line between two others as it is, and a sign for several.
-func (f *frame) between(file *source.File, from, to int) {
+// writeBetween writes what lies between the marked lines from and to: the source line if there is exactly one, or an
+// ellipsis if there are more.
+func (f *frame) writeBetween(file *source.File, from, to int) {
 	if to == from+2 {
-		f.bar(strconv.Itoa(from+1), windowAt(file.Line(from+1), 0).shown())
+		f.writeRow(strconv.Itoa(from+1), windowAt(file.Line(from+1), 0).visibleText())
 	} else if to > from+2 {
 		f.out.WriteString(f.paint(blue, ellipsis) + "\n")
 	}
 }
 
-// line writes the line of the first mark, with all marks that fit into the shown part. It returns their number.
-func (f *frame) line(marks []mark) int {
+// writeMarkedLine writes the source line of marks[0], and underlines the marks that start in its visible part. It
+// returns how many marks it consumed.
+func (f *frame) writeMarkedLine(marks []mark) int {
 	number := ""
 	if marks[0].line > 0 {
 		number = strconv.Itoa(marks[0].line)
 	}
-	w := windowAt(marks[0].text, marks[0].start)
-	f.bar(number, w.shown())
+	w := windowAt(marks[0].lineText, marks[0].start)
+	f.writeRow(number, w.visibleText())
 	n := 0
 	for n == 0 || n < len(marks) && marks[n].line == marks[0].line && marks[n].start <= w.to {
 		m := &marks[n]
 		m.start, m.end = w.column(m.start), max(w.column(m.end), w.column(m.start)+1)
 		n++
 	}
-	f.draw(marks[:n])
+	f.drawMarks(marks[:n])
 	return n
 }
 
-// draw writes the marks below a line, with the text of the last one beside them and the other texts below.
-func (f *frame) draw(marks []mark) {
-	signs := make([]byte, 0, maxShown)
+// drawMarks underlines marks below their source line. The text of the last mark goes beside the underline, and the
+// other texts go below it.
+func (f *frame) drawMarks(marks []mark) {
+	underline := make([]byte, 0, maxLineRunes)
 	color := blue
 	byLength := func(a, b mark) int { return (a.end - a.start) - (b.end - b.start) }
 	for _, m := range slices.SortedStableFunc(slices.Values(marks), byLength) { // short marks cover long ones
@@ -157,68 +163,69 @@ func (f *frame) draw(marks []mark) {
 		if m.primary {
 			sign, color = '^', f.accent
 		}
-		signs = append(signs, strings.Repeat(" ", max(0, m.end-len(signs)))...)
+		underline = append(underline, strings.Repeat(" ", max(0, m.end-len(underline)))...)
 		for i := m.start; i < m.end; i++ {
-			if signs[i] == ' ' {
-				signs[i] = sign
+			if underline[i] == ' ' {
+				underline[i] = sign
 			}
 		}
 	}
-	line := string(signs)
-	if last := marks[len(marks)-1]; last.end == len(signs) {
+	line := string(underline)
+	if last := marks[len(marks)-1]; last.end == len(underline) {
 		line += " " + Clean(last.Text)
 		marks = marks[:len(marks)-1]
 	}
-	f.bar("", f.paint(color, line))
+	f.writeRow("", f.paint(color, line))
 	marks = slices.DeleteFunc(slices.Clone(marks), func(m mark) bool { return m.Text == "" })
 	if len(marks) > 0 {
-		f.bar("", f.paint(blue, bars(marks, marks[len(marks)-1].start+1)))
+		f.writeRow("", f.paint(blue, connectorBars(marks, marks[len(marks)-1].start+1)))
 	}
 	for i, m := range slices.Backward(marks) {
-		line := bars(marks[:i], m.start)
-		f.bar("", f.paint(blue, line+strings.Repeat(" ", m.start-len(line))+Clean(m.Text)))
+		line := connectorBars(marks[:i], m.start)
+		f.writeRow("", f.paint(blue, line+strings.Repeat(" ", m.start-len(line))+Clean(m.Text)))
 	}
 }
 
-// bars draws a vertical bar at the start of each mark, up to a column.
-func bars(marks []mark, before int) string {
+// connectorBars returns a line with a vertical bar at the start column of each mark that starts before endColumn.
+func connectorBars(marks []mark, endColumn int) string {
 	line := ""
 	for _, m := range marks {
-		if m.start >= len(line) && m.start < before {
+		if m.start >= len(line) && m.start < endColumn {
 			line += strings.Repeat(" ", m.start-len(line)) + "|"
 		}
 	}
 	return line
 }
 
-// window is the part of a line that is shown.
+// window is the visible part of a source line, line[from:to].
 type window struct {
 	line     string
 	from, to int
 }
 
-// windowAt returns a whole line, or the part of a long line around a mark.
+// windowAt returns a window on all of line or, if line is too long, on the part around the byte offset at.
 func windowAt(line string, at int) window {
-	if utf8.RuneCountInString(line) <= maxShown {
+	if utf8.RuneCountInString(line) <= maxLineRunes {
 		return window{line, 0, len(line)}
 	}
-	from := max(0, at-lead)
+	from := max(0, at-leadingBytes)
 	for from > 0 && !utf8.RuneStart(line[from]) {
 		from--
 	}
-	to, room := from, maxShown
+	to, maxRunes := from, maxLineRunes
 	if from > 0 {
-		room -= len(ellipsis)
+		maxRunes -= len(ellipsis)
 	}
-	for range room {
+	for range maxRunes {
 		_, size := utf8.DecodeRuneInString(line[to:])
 		to += size
 	}
 	return window{line, from, to}
 }
 
-func (w window) shown() string {
-	shown := expand(w.line[w.from:w.to])
+// visibleText returns the text of w, safe for a terminal, with an ellipsis at each end that is cut off.
+func (w window) visibleText() string {
+	shown := expandTabs(w.line[w.from:w.to])
 	if w.from > 0 {
 		shown = ellipsis + shown
 	}
@@ -228,17 +235,17 @@ func (w window) shown() string {
 	return shown
 }
 
-// column returns the column of a byte of the line.
+// column returns the screen column, counted from 0, at which the byte offset at appears in visibleText.
 func (w window) column(at int) int {
-	column := uniseg.StringWidth(expand(w.line[w.from:min(max(at, w.from), w.to)]))
+	column := uniseg.StringWidth(expandTabs(w.line[w.from:min(max(at, w.from), w.to)]))
 	if w.from > 0 {
 		column += len(ellipsis)
 	}
 	return column
 }
 
-// expand makes text safe for a terminal, with spaces for tabs.
-func expand(text string) string {
+// expandTabs replaces each tab with four spaces, and escapes the rest of text with [Clean].
+func expandTabs(text string) string {
 	parts := strings.Split(text, "\t")
 	for i, part := range parts {
 		parts[i] = Clean(part)
@@ -246,24 +253,24 @@ func expand(text string) string {
 	return strings.Join(parts, "    ")
 }
 
-// setOff writes an empty line of the frame after an excerpt.
-func (f *frame) setOff() {
-	if f.open {
-		f.bar("", "")
-		f.open = false
+// flushGap writes the empty row that follows an excerpt, if one is pending.
+func (f *frame) flushGap() {
+	if f.gapPending {
+		f.writeRow("", "")
+		f.gapPending = false
 	}
 }
 
-// bar writes a line of the frame, with a line number or none.
-func (f *frame) bar(number, content string) {
-	gap := strings.Repeat(" ", max(0, f.width-len(number)))
+// writeRow writes one row: the gutter with the line number, which may be empty, a vertical bar, and content.
+func (f *frame) writeRow(number, content string) {
+	gap := strings.Repeat(" ", max(0, f.gutterWidth-len(number)))
 	f.out.WriteString(f.paint(blue, gap+number+" |") + strings.TrimRight(" "+content, " ") + "\n")
 }
 
-// remark writes a note below the excerpts. Further lines of the text are indented.
-func (f *frame) remark(text string) {
-	f.setOff()
-	indent := strings.Repeat(" ", f.width+1)
+// writeFooter writes text, such as a note or the help, after a `=` below the excerpts. Continuation lines are indented.
+func (f *frame) writeFooter(text string) {
+	f.flushGap()
+	indent := strings.Repeat(" ", f.gutterWidth+1)
 	lines := strings.Split(text, "\n")
 	f.out.WriteString(indent + f.paint(blue, "=") + " " + Clean(lines[0]) + "\n")
 	for _, line := range lines[1:] {
@@ -271,6 +278,7 @@ func (f *frame) remark(text string) {
 	}
 }
 
+// paint wraps text in the ANSI sequence color, if colors are enabled.
 func (f *frame) paint(color, text string) string {
 	if !f.Color || text == "" {
 		return text

@@ -7,13 +7,15 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// MainSections are the keys that belong below `config:` when they stand beside it.
+// MainSections are the top-level keys of a config that are misplaced if they appear next to `config:` instead of below
+// it.
 var MainSections = []string{"os", "storage", "scripts", "iso", "pxe", "baseConfigs"}
 
 // IsConfig reports whether a YAML file is a config, and not a list of packages, a pipeline or the like.
 func IsConfig(root *yamltree.Node) bool { return ResemblesConfig(root) && ForeignKey(root) == "" }
 
-// ResemblesConfig reports whether a YAML file has a part of a config, such as `os.packages`, or only empty sections.
+// ResemblesConfig reports whether a YAML file has a known part of a config, such as `os.packages`, or consists only of
+// empty config sections.
 func ResemblesConfig(root *yamltree.Node) bool {
 	for _, section := range Config.Keys {
 		n := root.Get(section.Name)
@@ -54,7 +56,8 @@ func IsLayout(storage *yamltree.Node) bool {
 	return len(storage.Get("disks").List())+len(storage.Get("filesystems").List()) > 0
 }
 
-// IsSize reports whether a path of a config has a size or an offset, in which equal layouts may differ.
+// IsSize reports whether the config field at path is a disk or partition size or offset. Layouts that differ only in
+// these are considered equal.
 func IsSize(path string) bool {
 	field, ok := strings.CutPrefix(path, "storage.disks[*].partitions[*].")
 	return ok && (field == "size" || field == "start" || field == "end") || path == "storage.disks[*].maxSize"
@@ -63,7 +66,7 @@ func IsSize(path string) bool {
 // Keys inside a layout.
 const (
 	DisksKey    = "disks"
-	DiskSizeKey = "maxSize" // a disk may leave it out
+	DiskSizeKey = "maxSize" // optional
 )
 
 // IsUnordered reports whether the list at a path of a config gives the same image in any order.
@@ -74,8 +77,9 @@ func IsUnordered(path string) bool {
 	}, path)
 }
 
-// IntendedFormat returns the output format that a config is written for, or "". The config comes first, then its base
-// configs. Without `output.image.format`, the sections `pxe` and `iso` tell, since no other format reads them.
+// IntendedFormat returns the output format that a config is written for, or "". chain is the config followed by its
+// base configs, see [Chain]. Without `output.image.format`, a `pxe` or `iso` section decides, since no other format
+// reads those.
 func IntendedFormat(chain []*yamltree.Node) string {
 	for _, config := range chain {
 		if n := config.Get("output").Get("image").Get("format"); !n.IsNull() {
@@ -90,8 +94,8 @@ func IntendedFormat(chain []*yamltree.Node) string {
 	return ""
 }
 
-// IDKeys are the keys that name a map in a list, the best first. With another value at a decisive key, a map is another
-// item, whatever else it has in common.
+// IDKeys are the keys that identify a map in a list, in order of preference. Two maps that differ at a Decisive key are
+// different items, whatever else they have in common.
 var IDKeys = [...]struct {
 	Name     string
 	Decisive bool

@@ -6,10 +6,10 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// Field is a place in a config: keys with dots between them.
+// Field is a path of keys in a config, separated by dots, such as `output.image.path`.
 type Field string
 
-// The fields that a call depends on.
+// The fields that a call of Image Customizer depends on.
 const (
 	FieldPreviews             Field = "previewFeatures"
 	FieldBaseConfigs          Field = "baseConfigs"
@@ -25,7 +25,7 @@ const (
 	FieldRemovePackageManager Field = "os.packages.removePackageManager"
 )
 
-// In returns the value of the field in a config. It returns nil also for null, "" and an empty list.
+// In returns the value of the field in the config n, or nil if it is missing, null, "" or an empty list.
 func (f Field) In(n *yamltree.Node) *yamltree.Node {
 	for key := range strings.SplitSeq(string(f), ".") {
 		if n = n.Get(key); n.IsNull() {
@@ -45,7 +45,7 @@ var PreviewFlags = []struct{ Flag, Preview string }{
 	{FlagToolsDir, "tools-dir"},
 }
 
-// PreviewFields are the fields that need a preview in their own config.
+// PreviewFields are the fields that need a preview, which must be enabled in the config that sets the field.
 var PreviewFields = []struct {
 	Field   Field
 	Preview string
@@ -62,7 +62,8 @@ var PreviewFields = []struct {
 	{"storage.reinitializeVerity", "reinitialize-verity"},
 }
 
-// PreviewItems are the keys in the items of a list that need a preview in their own config. Value is "" for any.
+// PreviewItems are like [PreviewFields] for the Key in the items of a List. The preview is needed if the key has Value,
+// or any value if Value is "".
 var PreviewItems = []struct {
 	List                Field
 	Key, Value, Preview string
@@ -71,14 +72,14 @@ var PreviewItems = []struct {
 	{"storage.verity", "hashSignaturePath", "", "output-artifacts"},
 }
 
-// StorageFields may be in only one config of a chain of base configs.
+// StorageFields are the fields that only one config in a chain of base configs may set.
 var StorageFields = []Field{
 	FieldDisks, "storage.filesystems", "storage.verity", "storage.bootType", "storage.resetPartitionsUuidsType",
 	"storage.reinitializeVerity",
 }
 
-// Enables reports whether a config lists a preview.
-func Enables(config *yamltree.Node, preview string) bool {
+// EnablesPreview reports whether config lists preview in `previewFeatures`.
+func EnablesPreview(config *yamltree.Node, preview string) bool {
 	for _, item := range FieldPreviews.In(config).List() {
 		if item.Value == preview {
 			return true

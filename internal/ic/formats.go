@@ -19,16 +19,16 @@ var FormatNames = typeImageFormatType.Values
 
 // Subsets of [FormatNames].
 var (
-	// Compressed formats have a compression level.
-	Compressed = []string{"cosi", "baremetal-image"}
-	// Live formats are the only ones that can be made from an ISO.
-	Live = []string{"iso", "pxe-dir", "pxe-tar"}
-	// PlainDisks are the only formats that an image without a package manager can have.
-	PlainDisks = []string{"vhd", "vhd-fixed", "vhdx", "qcow2", "raw"}
+	// CompressedFormats have a compression level.
+	CompressedFormats = []string{"cosi", "baremetal-image"}
+	// LiveFormats are the only formats that can be built from an ISO.
+	LiveFormats = []string{"iso", "pxe-dir", "pxe-tar"}
+	// PlainDiskFormats are the only formats that an image without a package manager can have.
+	PlainDiskFormats = []string{"vhd", "vhd-fixed", "vhdx", "qcow2", "raw"}
 )
 
-// Extension returns how the name of an image ends, with the dot. It is "" for a format that is a directory. Image
-// Customizer itself adds no extension.
+// Extension returns the file extension, with its dot, of an image in format. It is "" for a format that is a directory.
+// Image Customizer itself adds no extension.
 func Extension(format string) string {
 	switch format {
 	case "vhd-fixed":
@@ -43,10 +43,10 @@ func Extension(format string) string {
 	return "." + format
 }
 
-// Bases are the formats that Image Customizer reads.
-var Bases = []string{"vhd", "vhd-fixed", "vhdx", "qcow2", "raw", "iso"}
+// InputFormats are the formats that Image Customizer reads.
+var InputFormats = []string{"vhd", "vhd-fixed", "vhdx", "qcow2", "raw", "iso"}
 
-// IsImageFile reports whether a name ends like that of an image.
+// IsImageFile reports whether name ends in `.img` or in the extension of an image format.
 func IsImageFile(name string) bool {
 	return strings.HasSuffix(name, ".img") || slices.ContainsFunc(FormatNames, func(format string) bool {
 		ending := Extension(format)

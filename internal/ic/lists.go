@@ -2,9 +2,9 @@ package ic
 
 import "strings"
 
-// UniqueKey returns the key that no two items of the list at a path can share, or "". Image Customizer refuses such
-// items. Only for users and groups does it apply the second to the first, and fails if that has an id. In other lists,
-// such as those of files and scripts, a repetition can be meant.
+// UniqueKey returns the key whose value must be unique among the items of the list at path, or "". Image Customizer
+// refuses duplicates, except among users and groups: there it applies the second item to the first, and fails if the
+// second has an id. In other lists, such as those of files and scripts, a repetition can be intended.
 func UniqueKey(path string) string {
 	switch last := path[strings.LastIndexByte(path, '.')+1:]; {
 	case path == "os.users", path == "os.groups", path == "os.modules":
@@ -26,12 +26,12 @@ func UniqueKey(path string) string {
 type Opposite struct {
 	Section       Field
 	First, Second string
-	// Noun says what the items are, and Suffix is an ending that does not change which one is meant.
+	// Noun says what the items are. Suffix is an optional ending of a name: `sshd` and `sshd.service` are one service.
 	Noun, Suffix string
 }
 
-// Opposites are all such pairs. The keys are verbs. `update` is among them because tdnf installs a package that it
-// is told to update and does not find.
+// Opposites are all such pairs. First and Second are both keys and verbs. `update` is among them because tdnf installs
+// a package that it is told to update and does not find.
 var Opposites = []Opposite{
 	{Section: "os.packages", First: "remove", Second: "install", Noun: "package"},
 	{Section: "os.packages", First: "remove", Second: "update", Noun: "package"},

@@ -5,14 +5,14 @@ import "slices"
 // Program is the name of Image Customizer's program.
 const Program = "imagecustomizer"
 
-// Container is the image of the version whose rules this package has.
+// Container is the container image of the Image Customizer version that this package describes.
 const Container = "mcr.microsoft.com/azurelinux/imagecustomizer:" + Version
 
-// NeedsRoot is what the program says if another user starts a build.
-const NeedsRoot = "should be run as root"
+// NeedsRootMessage is part of the error that Image Customizer prints if a user other than root starts a build.
+const NeedsRootMessage = "should be run as root"
 
-// ValidateArgs make the program check the config that follows them. With colors it prints lines, without them one
-// quoted text.
+// ValidateArgs are the arguments that make Image Customizer validate the config whose path follows them. They force
+// colors, because it then prints an error as separate lines instead of one quoted string.
 const ValidateArgs = "validate-config --disable-telemetry --log-level=error --log-color=always " +
 	"--validate-resources=files " + FlagConfig
 
@@ -45,18 +45,20 @@ const (
 type Operation struct {
 	Name    string
 	Formats []string
-	// Flags are those that it takes besides the build directory, the output and the flags of the whole program.
+	// Flags are the flags that the operation accepts, apart from the build directory, the output and the global flags.
 	Flags []string
-	// Required are the flags among them that it cannot run without. The base is not listed: it has several flags.
+	// Required are the Flags that it cannot run without. The base image is not listed, because several flags can set
+	// it.
 	Required []string
 	// Preview must be in `previewFeatures`, unless it is "".
 	Preview string
-	// Needs has groups of places in a config, of which one must have a value. Refuses are those that must have none.
-	Needs   [][]Field
+	// Needs lists groups of config fields; at least one field of each group must be set.
+	Needs [][]Field
+	// Refuses are the config fields that must not be set.
 	Refuses []Field
 }
 
-// Operations has the default operation first.
+// Operations lists all operations, the default first.
 var Operations = []Operation{
 	{
 		Name:    Customize,
@@ -69,7 +71,7 @@ var Operations = []Operation{
 	},
 	{
 		Name:     Create,
-		Formats:  PlainDisks,
+		Formats:  PlainDiskFormats,
 		Flags:    []string{FlagConfig, FlagRPMSource, FlagToolsDir, FlagSnapshotTime, "--distro", FlagDistroVersion},
 		Required: []string{FlagConfig, FlagRPMSource, FlagToolsDir, FlagDistroVersion},
 		Preview:  "create",
@@ -95,15 +97,16 @@ func OperationNames() []string {
 	return names
 }
 
-// OperationNamed returns the operation with a name, else the default one.
+// OperationNamed returns the operation called name, or the default operation if there is none.
 func OperationNamed(name string) *Operation {
 	return &Operations[max(0, slices.IndexFunc(Operations, func(op Operation) bool { return op.Name == name }))]
 }
 
-// Takes reports whether a flag is one of op.Flags.
-func (op *Operation) Takes(flag string) bool { return slices.Contains(op.Flags, flag) }
+// Accepts reports whether a flag is one of op.Flags.
+func (op *Operation) Accepts(flag string) bool { return slices.Contains(op.Flags, flag) }
 
-// Lacks reports whether only other operations take a flag. An unknown flag may belong to a later version.
-func (op *Operation) Lacks(flag string) bool {
-	return !op.Takes(flag) && slices.ContainsFunc(Operations, func(other Operation) bool { return other.Takes(flag) })
+// Rejects reports whether flag belongs only to other operations. An unknown flag is not rejected, since it may belong
+// to a later version.
+func (op *Operation) Rejects(flag string) bool {
+	return !op.Accepts(flag) && slices.ContainsFunc(Operations, func(other Operation) bool { return other.Accepts(flag) })
 }

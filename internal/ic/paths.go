@@ -16,7 +16,7 @@ const (
 	NoPath                    // neither the value nor one below it is a path of the host
 	OutputPath                // Image Customizer writes there
 	ScriptText                // a text that can name files below [ConfigMount]
-	ScriptArgument            // the same, or a path that a script completes
+	ScriptArgument            // like ScriptText, or a relative path that a script completes
 	InputImage                // the base image
 	HostFile                  // a file or directory that is read
 	PasswordFile              // a file, if the `type` beside it says so
@@ -27,8 +27,8 @@ const (
 // IsRead reports whether the value names a file that must exist.
 func (u Use) IsRead() bool { return u >= HostFile }
 
-// pathTable says what Image Customizer does with the places of a config. `a|b` stands for two keys. Lists have no step:
-// their items have the place of the list. All other keys of [Config] are [NoPath].
+// pathTable lists the [Use] of config fields. A vertical bar separates alternative keys. Paths have no list indexes:
+// the items of a list have the path of the list. All other keys of [Config] are [NoPath].
 var pathTable = []struct {
 	place string
 	use   Use
@@ -47,12 +47,13 @@ var pathTable = []struct {
 	{"output", OutputPath},
 }
 
-// pathNode is a place of pathTable, with the places below it.
+// pathNode is a node of pathTree: the use of one config field, and its children by key.
 type pathNode struct {
 	use  Use
 	keys map[string]*pathNode
 }
 
+// pathTree returns pathTable as a tree, which is built on first use.
 var pathTree = sync.OnceValue(func() *pathNode {
 	root := &pathNode{}
 	for _, row := range pathTable {
@@ -62,7 +63,7 @@ var pathTree = sync.OnceValue(func() *pathNode {
 	return root
 })
 
-// addOtherKeys adds the keys of a type that pathTable does not list.
+// addOtherKeys recursively adds the keys of t that pathTable does not list, as [NoPath].
 func (p *pathNode) addOtherKeys(t *Type) {
 	for _, key := range t.Element().Keys {
 		if below := p.keys[key.Name]; below == nil {
@@ -73,15 +74,16 @@ func (p *pathNode) addOtherKeys(t *Type) {
 	}
 }
 
-func (p *pathNode) add(place string, use Use) {
-	if place == "" {
+// add sets the use of the fields at keyPath below p, which has the syntax of pathTable.
+func (p *pathNode) add(keyPath string, use Use) {
+	if keyPath == "" {
 		p.use = use
 		return
 	}
 	if p.keys == nil {
 		p.keys = map[string]*pathNode{}
 	}
-	step, rest, _ := strings.Cut(place, ".")
+	step, rest, _ := strings.Cut(keyPath, ".")
 	for key := range strings.SplitSeq(step, "|") {
 		if p.keys[key] == nil {
 			p.keys[key] = &pathNode{}
@@ -90,13 +92,15 @@ func (p *pathNode) add(place string, use Use) {
 	}
 }
 
-// EachPath calls visit for each scalar of a config that can name an input on the host, with the map around it.
+// EachPath calls visit for each non-empty scalar n in config that can name an input on the host. parent is the nearest
+// enclosing map.
 func EachPath(config *yamltree.Node, visit func(n, parent *yamltree.Node, use Use)) {
 	if config != nil {
 		walkPaths(*pathTree(), config, nil, visit)
 	}
 }
 
+// walkPaths implements [EachPath] for the subtree n, which p describes.
 func walkPaths(p pathNode, n, parent *yamltree.Node, visit func(n, parent *yamltree.Node, use Use)) {
 	if p.use == NoPath || p.use == OutputPath || p.use == PasswordFile && !isPasswordFile(parent) {
 		return
@@ -123,13 +127,13 @@ func isPasswordFile(password *yamltree.Node) bool {
 	return !kind.IsNull() && strings.HasSuffix(kind.Value, "-file")
 }
 
-// SetsPermissions reports whether the map around a `source` gives the mode in the image, so that the mode of the source
-// does not matter.
+// SetsPermissions reports whether item, the map that contains a `source`, sets the mode in the image, so that the mode
+// of the source file does not matter.
 func SetsPermissions(item *yamltree.Node) bool {
 	return !item.Get("permissions").IsNull() || !item.Get("childFilePermissions").IsNull()
 }
 
-// HostDirs is the place of those paths of [HostFile] that name directories.
+// HostDirs is the config path of the [HostFile] values that name directories.
 var HostDirs = yamltree.Path{
 	{Key: "os", Index: -1}, {Key: "additionalDirs", Index: -1}, {Wild: yamltree.Any}, {Key: "source", Index: -1},
 }

@@ -17,8 +17,8 @@ const RepoData = "repodata"
 // IsRepoData reports whether Image Customizer writes a directory with this name into an RPM source.
 func IsRepoData(name string) bool { return name == RepoData || name == "."+RepoData }
 
-// RepoPaths returns the files and directories of the host that the text of a `.repo` file names. They are absolute, or
-// start at the directory of that file.
+// RepoPaths returns the host files and directories that the text of a `.repo` file names. They are absolute, or
+// relative to the directory of that file.
 func RepoPaths(text string) []string {
 	var out []string
 	for line := range strings.Lines(text) {

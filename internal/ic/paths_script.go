@@ -9,32 +9,35 @@ import (
 	"tailor/internal/shell"
 )
 
-// ConfigMount is where a script sees the directory of its config.
+// ConfigMount is the path at which the directory of a config is mounted for its scripts.
 const ConfigMount = "/_imageconfigs"
 
 // ScriptPath is a word of a script that may be a path or a pattern below [ConfigMount].
 type ScriptPath struct {
 	// Path is relative.
 	Path string
-	// Mounted is true if ConfigMount stands right before it. Any other path starts at the directory of the script or at
-	// that of the config.
+	// Mounted is true if ConfigMount directly precedes Path in the script. Otherwise Path is relative to the directory
+	// of the script or to that of the config.
 	Mounted bool
-	// FileOnly is true for a word that is too likely to be something else to stand for a whole directory.
+	// FileOnly is true if the word may match only a file: it is too likely to be something other than a path to justify
+	// copying a whole directory.
 	FileOnly bool
-	// Computed is true if the script computes the rest of the path. Path is then its start, and may be empty.
+	// Computed is true if the script computes the rest of the path. Path is then only a prefix, and may be empty.
 	Computed bool
-	// Guessed is true for such a start that may well be something else, such as a part of a URL.
+	// Guessed is true for a Computed prefix that may well be something else, such as part of a URL.
 	Guessed bool
 }
 
-// The words with which a script finds its own directory, and those after which a path in it has nothing before it.
+// Substrings that suggest that a script looks up its own directory (ownDirMarkers), or that a bare relative path in it
+// may refer to that directory (chdirMarkers).
 var (
-	locators = []string{"$0", "${0", "BASH_SOURCE", "__file__", "__FILE__", "argv[0]", "FindBin", "__dirname"}
-	movers   = []string{"cd ", "pushd ", "chdir", "__file__", "__FILE__", "argv[0]", "__dirname"}
+	ownDirMarkers = []string{"$0", "${0", "BASH_SOURCE", "__file__", "__FILE__", "argv[0]", "FindBin", "__dirname"}
+	chdirMarkers  = []string{"cd ", "pushd ", "chdir", "__file__", "__FILE__", "argv[0]", "__dirname"}
 )
 
-// ScriptPaths returns what a script may read from the directory of its config. Scripts have any language, so it goes by
-// words and returns too many: only those that exist count. Comment lines and other absolute paths are left out.
+// ScriptPaths returns the paths that script may read from the directory of its config. A script can be in any language,
+// so it matches words heuristically and returns too many: callers keep those that exist. Comment lines and absolute
+// paths outside [ConfigMount] are skipped.
 func ScriptPaths(script string) []ScriptPath {
 	lines := slices.DeleteFunc(strings.Split(script, "\n"), func(line string) bool {
 		line = strings.TrimLeft(line, " \t\ufeff")
@@ -42,7 +45,7 @@ func ScriptPaths(script string) []ScriptPath {
 	})
 	code := strings.Join(lines, "\n")
 	has := func(word string) bool { return strings.Contains(code, word) }
-	s := scriptScan{located: slices.ContainsFunc(locators, has), seen: map[ScriptPath]bool{}}
+	s := scriptScan{knowsOwnDir: slices.ContainsFunc(ownDirMarkers, has), seen: map[ScriptPath]bool{}}
 	var words []string
 	for _, line := range lines {
 		words = appendWords(words, strings.ReplaceAll(line, "'", `"`))
@@ -50,23 +53,23 @@ func ScriptPaths(script string) []ScriptPath {
 			words = appendWords(words, line)
 		}
 	}
-	s.located = s.located || slices.ContainsFunc(words, func(word string) bool {
+	s.knowsOwnDir = s.knowsOwnDir || slices.ContainsFunc(words, func(word string) bool {
 		_, rest, ok := strings.Cut(word, ConfigMount)
 		return ok && (strings.Trim(rest, "/}") == "" || strings.Contains(rest, "$"))
 	})
-	s.moved = slices.ContainsFunc(movers, has)
+	s.mayChdir = slices.ContainsFunc(chdirMarkers, has)
 	for _, word := range words {
-		s.word(word)
+		s.addWord(word)
 	}
-	s.fromEntered(lines, words)
-	if s.located || has(ConfigMount+"/*") || has(ConfigMount+"/.") {
-		s.wholeDirectories(code)
+	s.addParentPaths(lines, words)
+	if s.knowsOwnDir || has(ConfigMount+"/*") || has(ConfigMount+"/.") {
+		s.addWholeDirs(code)
 	}
 	return s.paths
 }
 
-// appendWords appends the words of a line in each way to read it: split at spaces and operators, and as a whole or by
-// quotes for names that have such characters.
+// appendWords appends the candidate words of line. It splits the line at spaces and operators. For names that contain
+// such characters, it also appends quoted strings, and the whole line if that starts with [ConfigMount].
 func appendWords(words []string, line string) []string {
 	line = strings.TrimSpace(line)
 	if strings.HasPrefix(line, ConfigMount) {
@@ -85,42 +88,44 @@ func appendWords(words []string, line string) []string {
 			words = append(words, "$_/"+rest)
 		}
 		if strings.HasSuffix(strings.TrimSpace(parts[i-1]), "+") && strings.HasPrefix(parts[i], "/") {
-			words = append(words, "$_"+parts[i]) // a sum of texts
+			words = append(words, "$_"+parts[i]) // string concatenation
 		}
 	}
 	bare := strings.ReplaceAll(strings.Join(parts, ""), `\ `, "\x00")
-	for word := range strings.FieldsFuncSeq(bare, among(" \t;|&<>()`")) {
+	for word := range strings.FieldsFuncSeq(bare, isOneOf(" \t;|&<>()`")) {
 		word = strings.ReplaceAll(word, "\x00", " ")
 		words = append(words, word)
 		if strings.ContainsAny(word, `=,:[]\`) {
-			words = append(words, strings.FieldsFunc(word, among(`=,:[]\`))...)
+			words = append(words, strings.FieldsFunc(word, isOneOf(`=,:[]\`))...)
 		}
 	}
 	return words
 }
 
-func among(letters string) func(rune) bool {
+// isOneOf returns a function that reports whether a rune is in letters.
+func isOneOf(letters string) func(rune) bool {
 	return func(r rune) bool { return strings.ContainsRune(letters, r) }
 }
 
 // scriptScan is the state of [ScriptPaths].
 type scriptScan struct {
-	located bool // the script knows its own directory, or that of the config
-	moved   bool // it may work there
-	paths   []ScriptPath
-	seen    map[ScriptPath]bool
+	knowsOwnDir bool // the script looks up its own directory, or that of the config
+	mayChdir    bool // bare relative paths may refer to that directory
+	paths       []ScriptPath
+	seen        map[ScriptPath]bool
 }
 
-func (s *scriptScan) word(word string) {
+// addWord adds word if it may be a path: it contains [ConfigMount], starts with a variable, or is relative.
+func (s *scriptScan) addWord(word string) {
 	if _, rest, ok := strings.Cut(word, ConfigMount+"/"); ok {
 		if !strings.Contains(rest, "{") {
 			rest = strings.TrimSuffix(rest, "}") // of `${NAME:-default}`
 		}
 		s.add(ScriptPath{Path: rest, Mounted: true})
 	} else if rest, ok := afterVariable(word); ok {
-		s.add(ScriptPath{Path: rest, FileOnly: !s.located})
-	} else if !path.IsAbs(word) && (s.located || strings.HasPrefix(word, "./")) {
-		s.add(ScriptPath{Path: word, FileOnly: !s.located || !s.moved})
+		s.add(ScriptPath{Path: rest, FileOnly: !s.knowsOwnDir})
+	} else if !path.IsAbs(word) && (s.knowsOwnDir || strings.HasPrefix(word, "./")) {
+		s.add(ScriptPath{Path: word, FileOnly: !s.knowsOwnDir || !s.mayChdir})
 	}
 }
 
@@ -138,8 +143,9 @@ func afterVariable(word string) (rest string, ok bool) {
 	return rest, ok
 }
 
+// add records p if it is a plausible literal path, and its prefix if the script computes the rest. It skips duplicates.
 func (s *scriptScan) add(p ScriptPath) {
-	if start, ok := p.start(); ok && !s.seen[start] {
+	if start, ok := p.computedPrefix(); ok && !s.seen[start] {
 		s.seen[start], s.paths = true, append(s.paths, start)
 	}
 	isNamed := strings.ContainsFunc(p.Path, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) })
@@ -149,8 +155,9 @@ func (s *scriptScan) add(p ScriptPath) {
 	}
 }
 
-// start returns the part of a path before what the script computes, if it does.
-func (p ScriptPath) start() (ScriptPath, bool) {
+// computedPrefix returns the literal prefix of a path whose rest the script computes, such as `files/` for
+// `files/$name`. It returns false if nothing is computed, or if p is FileOnly and the prefix has no directory.
+func (p ScriptPath) computedPrefix() (ScriptPath, bool) {
 	start := ScriptPath{Mounted: p.Mounted, Computed: true, Guessed: true}
 	computed, open := strings.IndexAny(p.Path, "${%"), strings.IndexAny(p.Path, "${%*?[")
 	if computed < 0 {
@@ -160,11 +167,12 @@ func (p ScriptPath) start() (ScriptPath, bool) {
 	return start, !p.FileOnly || strings.Contains(start.Path, "/")
 }
 
-// fromEntered adds the words that lead out of a directory below [ConfigMount] which the script changes into.
-func (s *scriptScan) fromEntered(lines, words []string) {
+// addParentPaths adds each word that starts with `../`, relative to each directory below [ConfigMount] that the script
+// enters with `cd` or `pushd`.
+func (s *scriptScan) addParentPaths(lines, words []string) {
 	upward := slices.DeleteFunc(slices.Clone(words), func(word string) bool { return !strings.HasPrefix(word, "../") })
 	for _, line := range lines {
-		fields := strings.FieldsFunc(line, among(" \t\r;&|()\"'"))
+		fields := strings.FieldsFunc(line, isOneOf(" \t\r;&|()\"'"))
 		for i := 1; i < len(fields); i++ {
 			dir, ok := strings.CutPrefix(fields[i], ConfigMount+"/")
 			if !ok || fields[i-1] != "cd" && fields[i-1] != "pushd" {
@@ -177,17 +185,17 @@ func (s *scriptScan) fromEntered(lines, words []string) {
 	}
 }
 
-// wholeDirectories adds the directories that a shell script reads without a word for their name: its own, those above
-// it, and that of the config.
-func (s *scriptScan) wholeDirectories(script string) {
-	const own = "/.4/.3/.2/.1" // no script has such a path in its text
-	for _, glob := range shell.Sweeps(script, own+"/script") {
+// addWholeDirs adds the directories that a shell script reads entirely without naming them: its own directory, the
+// ancestors of that, and the directory of the config.
+func (s *scriptScan) addWholeDirs(script string) {
+	const fakeDir = "/.4/.3/.2/.1" // no script has such a path in its text
+	for _, glob := range shell.DirectoryGlobs(script, fakeDir+"/script") {
 		switch dir := path.Dir(glob); {
 		case dir == ConfigMount:
 			s.paths = append(s.paths, ScriptPath{Path: ".", Mounted: true})
-		case dir != "/" && strings.HasPrefix(own, dir):
+		case dir != "/" && strings.HasPrefix(fakeDir, dir):
 			s.paths = append(s.paths,
-				ScriptPath{Path: strings.Repeat("../", strings.Count(own[len(dir):], "/")) + path.Base(glob)})
+				ScriptPath{Path: strings.Repeat("../", strings.Count(fakeDir[len(dir):], "/")) + path.Base(glob)})
 		}
 	}
 }

@@ -10,20 +10,21 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// Refusal is an error as Image Customizer prints it: a chain of lines from the outside in, each but the last with a
-// colon at its end.
+// Refusal is an error as Image Customizer prints it: a chain of wrapped errors, one on each line, outermost first. Each
+// line but the last ends in a colon.
 //
 //	invalid filesystem item at index 1:
 //	invalid 'deviceId':
 //	device (rot) not found
 type Refusal []string
 
+// refusalPatterns are the regular expressions that take a [Refusal] apart.
 type refusalPatterns struct{ logged, context, quoted, index, word *regexp.Regexp }
 
 var refusalSyntax = sync.OnceValue(func() refusalPatterns {
 	return refusalPatterns{
-		logged:  regexp.MustCompile(`level=\w+ msg=("(?:[^"\\]|\\.)*")`), // without colors
-		context: regexp.MustCompile(`^invalid [^(]*:$|failed:$`),         // says only where the cause is
+		logged:  regexp.MustCompile(`level=\w+ msg=("(?:[^"\\]|\\.)*")`), // a log line without colors
+		context: regexp.MustCompile(`^invalid [^(]*:$|failed:$`),         // a line that only locates the cause
 		quoted:  regexp.MustCompile(`='([^']+)'|\(([^()']+)\)|parsing "([^"]+)"`),
 		index:   regexp.MustCompile(`(\w+)'? (?:item |script )?at index \(?(\d+)`),
 		word:    regexp.MustCompile(`\w+`),
@@ -45,7 +46,7 @@ func ParseRefusal(output string) Refusal {
 	return lines[start:]
 }
 
-// Cause returns the chain on one line, from the first link that says what is wrong.
+// Cause returns the error on one line, without the leading lines that only say where the problem is.
 func (r Refusal) Cause() string {
 	for len(r) > 1 && refusalSyntax().context.MatchString(r[0]) {
 		r = r[1:]
@@ -53,20 +54,20 @@ func (r Refusal) Cause() string {
 	return strings.Join(r, " ")
 }
 
-// Find returns the values of a config that the error is most likely about: those that it quotes, or else a value of the
-// item that it counts. There are several if the error does not tell them apart.
+// Find returns the values of config that the error is most likely about: those that it quotes, or else one value of the
+// list item whose index it gives. There are several if the error does not distinguish them.
 func (r Refusal) Find(config *yamltree.Node) []*yamltree.Node {
 	syntax, text := refusalSyntax(), strings.Join(r, "\n")
 	items, words := syntax.index.FindAllStringSubmatch(text, -1), syntax.word.FindAllString(strings.ToLower(text), -1)
 	best := func(wanted func(*yamltree.Node) bool) (found []*yamltree.Node) {
-		most := 0
+		bestScore := 0
 		yamltree.Path{{Index: -1, Wild: yamltree.Deep}}.Each(config, func(path yamltree.Path, n *yamltree.Node) {
-			if n.Kind != yamltree.Scalar || n.Span.IsZero() || !wanted(n) || !isInItems(path, items) {
+			if n.Kind != yamltree.Scalar || n.Span.IsZero() || !wanted(n) || !matchesItemIndexes(path, items) {
 				return
 			}
-			if score := namedKeys(path, words); score > most {
-				most, found = score, []*yamltree.Node{n}
-			} else if score == most {
+			if score := keyMatchScore(path, words); score > bestScore {
+				bestScore, found = score, []*yamltree.Node{n}
+			} else if score == bestScore {
 				found = append(found, n)
 			}
 		})
@@ -108,8 +109,9 @@ func (r Refusal) Sections() (sections []yamltree.Path) {
 	return sections
 }
 
-// isInItems reports whether a path leads through items such as `disk at index 0`.
-func isInItems(path yamltree.Path, items [][]string) bool {
+// matchesItemIndexes reports whether path passes, in order, through the list items that an error names, such as `disk
+// at index 0`. items are the submatches of the index pattern.
+func matchesItemIndexes(path yamltree.Path, items [][]string) bool {
 	for i := 1; i < len(path) && len(items) > 0; i++ {
 		noun := strings.ToLower(items[0][1])
 		isNamed := strings.Contains(strings.ToLower(path[i-1].Key), noun) || noun == "value"
@@ -120,8 +122,8 @@ func isInItems(path yamltree.Path, items [][]string) bool {
 	return len(items) == 0
 }
 
-// namedKeys counts the keys of a path that are among some words. The last one counts twice.
-func namedKeys(path yamltree.Path, words []string) (score int) {
+// keyMatchScore counts the keys of path that occur in words, which are in lower case. The last key counts twice.
+func keyMatchScore(path yamltree.Path, words []string) (score int) {
 	for i, step := range path {
 		if slices.Contains(words, strings.ToLower(step.Key)) {
 			score++

@@ -2,15 +2,15 @@ package ic
 
 import "slices"
 
-// Type says what Image Customizer accepts at one place of a config. It also accepts null everywhere. The types are
-// generated into types_table.go; .ci/ic/keys says how.
+// Type describes what Image Customizer accepts for one field of a config. It also accepts null everywhere. The types
+// are generated into types_table.go; .ci/ic/keys says how.
 type Type struct {
 	// Name is that of the type in Image Customizer's source, and for a map also under `$defs` of its JSON Schema. Lists
 	// and maps without Keys have none.
 	Name  string
 	Shape Shape
 
-	// Keys are the keys of a map, unless it may have any.
+	// Keys are the keys of a map with fixed keys. It is nil for a map that accepts any key.
 	Keys []Key
 	// OrText is true for a map that may also be written as one text, as in `mountPoint: /`.
 	OrText bool
@@ -42,9 +42,9 @@ type Key struct {
 	NotInSchema bool
 }
 
-// Syntax is a set of texts that is too large to list.
+// Syntax describes the valid strings of a type if there are too many to list.
 type Syntax struct {
-	// Name is how messages call such a text, and Pattern is a regular expression for it.
+	// Name describes such a string in messages, and Pattern is a regular expression for it.
 	Name, Pattern string
 }
 

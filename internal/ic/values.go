@@ -17,11 +17,12 @@ var imageSyntax = sync.OnceValue(func() *regexp.Regexp {
 	return regexp.MustCompile(`^(oci:[^/\s]+/[a-z0-9]\S*|azurelinux:[a-z0-9][a-z0-9._-]*:\d+\.\d+(\.\d+)?)$`)
 })
 
-// IsImage reports whether a value of `--image` has the right form.
-func IsImage(value string) bool { return imageSyntax().MatchString(value) }
+// IsImageRef reports whether a value of `--image` has the right form.
+func IsImageRef(value string) bool { return imageSyntax().MatchString(value) }
 
-// IsISO reports whether Image Customizer takes a base for an ISO. It looks only at the name.
+// IsISO reports whether Image Customizer treats the base image name as an ISO. It checks only the extension.
 func IsISO(name string) bool { return strings.HasSuffix(name, ".iso") }
 
-// RPMSourceValue returns the value of `--rpm-source` for a path. The flag splits its value at commas.
+// RPMSourceValue returns the value of `--rpm-source` for the path name. It escapes commas, at which the flag splits its
+// value.
 func RPMSourceValue(name string) string { return strings.ReplaceAll(name, ",", `\,`) }

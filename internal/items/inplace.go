@@ -8,41 +8,42 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// PairInPlace is [Pair], and also pairs scalars that take the place of others: between the same neighbors, as many go
-// as come.
+// PairInPlace is like [Pair], but also pairs a removed scalar with the added scalar that replaces it. It does so where
+// equally many items were removed and added between the same two unmoved neighbors.
 func PairInPlace(old, now []*yamltree.Node) []Match {
 	matches := Pair(old, now)
-	var gone, come []int // positions in matches, since the last item that stays
-	closeGap := func() {
+	var removed, added []int // positions in matches, since the last unmoved item
+	pairReplaced := func() {
 		isScalar := func(k int) bool {
 			if m := matches[k]; m.Old >= 0 {
 				return old[m.Old].Kind == yamltree.Scalar
 			}
 			return now[matches[k].New].Kind == yamltree.Scalar
 		}
-		for k := 0; k < len(gone) && len(gone) == len(come); k++ {
-			if isScalar(gone[k]) && isScalar(come[k]) {
-				matches[come[k]].Old, matches[come[k]].Changed, matches[gone[k]].Old = matches[gone[k]].Old, true, -1
+		for k := 0; k < len(removed) && len(removed) == len(added); k++ {
+			if isScalar(removed[k]) && isScalar(added[k]) {
+				matches[added[k]].Old, matches[added[k]].Changed, matches[removed[k]].Old = matches[removed[k]].Old, true, -1
 			}
 		}
-		gone, come = nil, nil
+		removed, added = nil, nil
 	}
 	for k, m := range matches {
 		switch {
 		case m.New < 0:
-			gone = append(gone, k)
+			removed = append(removed, k)
 		case m.Old < 0:
-			come = append(come, k)
+			added = append(added, k)
 		case !m.Moved:
-			closeGap()
+			pairReplaced()
 		}
 	}
-	closeGap()
+	pairReplaced()
 	return slices.DeleteFunc(matches, func(m Match) bool { return m.Old < 0 && m.New < 0 })
 }
 
-// Line is [Brief] for a line that puts `+` or `-` before the value. Of a text it has the first line.
-func Line(n *yamltree.Node, width int) string {
+// BriefForDiff is like [Brief], for a value that is printed after a `+` or `-`. It cuts a multi-line string to its
+// first line, and quotes a string that starts with `-`.
+func BriefForDiff(n *yamltree.Node, width int) string {
 	first, _, more := strings.Cut(n.Value, "\n")
 	switch {
 	case more:

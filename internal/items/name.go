@@ -7,7 +7,7 @@
 //	}
 //
 // All commands use it, so they agree on what an item is called and on whether it was changed or replaced. Items are
-// found by hash; nothing here compares all with all.
+// found by hash; no function compares every item with every other.
 package items
 
 import (
@@ -18,8 +18,8 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// ID returns the key and the scalar that name a map, such as `id` and `root`. For a scalar it returns no key and the
-// scalar, and for an item without a name nil.
+// ID returns the key and the scalar value that identify a map item, such as `id` and `root`. For a scalar it returns ""
+// and the item itself. value is nil for an item without an identifier.
 func ID(item *yamltree.Node) (key string, value *yamltree.Node) {
 	if item.Kind == yamltree.Scalar {
 		return "", item
@@ -40,37 +40,40 @@ func Name(item *yamltree.Node) string {
 	return ""
 }
 
-// Names returns a distinct name for each item: what name returns, which is usually [Name], or else its position. The
-// second item that is called `a` becomes `a #2`.
+// Names returns a distinct name for each item of list: the result of name, which is usually [Name], or the index of the
+// item if that is empty. The second item that is called `a` becomes `a #2`.
 func Names(list []*yamltree.Node, name func(*yamltree.Node) string) []string {
 	out := make([]string, len(list))
 	seen := make(map[string]int, len(list))
 	for i, item := range list {
-		own := cmp.Or(name(item), strconv.Itoa(i))
-		for out[i] = own; seen[out[i]] > 0; out[i] = own + " #" + strconv.Itoa(seen[own]) {
-			seen[own]++
+		base := cmp.Or(name(item), strconv.Itoa(i))
+		for out[i] = base; seen[out[i]] > 0; out[i] = base + " #" + strconv.Itoa(seen[base]) {
+			seen[base]++
 		}
 		seen[out[i]] = 1
 	}
 	return out
 }
 
-// Data returns a text that is the same for equal items, and only for them.
-func Data(item *yamltree.Node) string {
-	var room [64]byte
-	return string(yamltree.AppendData(room[:0], item))
+// DataKey returns a string for use as a map key. Two items have the same DataKey if and only if they are
+// [yamltree.Equal].
+func DataKey(item *yamltree.Node) string {
+	var buf [64]byte
+	return string(yamltree.AppendData(buf[:0], item))
 }
 
-// Key returns a text that is the same for items with the same [ID], and for equal items without one.
-func Key(item *yamltree.Node) string {
+// IdentityKey returns a string for use as a map key. It is the same for items with the same [ID], and for equal items
+// without an ID.
+func IdentityKey(item *yamltree.Node) string {
 	if key, value := ID(item); key != "" {
-		return "=" + key + Data(value)
+		return "=" + key + DataKey(value)
 	}
-	return Data(item)
+	return DataKey(item)
 }
 
-// mayBeOne reports whether two items are maps that no decisive key tells apart.
-func mayBeOne(a, b *yamltree.Node) bool {
+// mayBeSameItem reports whether a and b may be two versions of one item: both are maps, and they do not have different
+// values for a decisive key of [ic.IDKeys].
+func mayBeSameItem(a, b *yamltree.Node) bool {
 	for _, key := range ic.IDKeys {
 		if x, y := a.Get(key.Name), b.Get(key.Name); key.Decisive && x != nil && y != nil && !yamltree.Equal(x, y) {
 			return false

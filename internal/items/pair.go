@@ -12,7 +12,7 @@ type Match struct {
 	Old, New int
 	// Changed says that both lists have the item, with different data.
 	Changed bool
-	// Moved says that both lists have the item, and that it left the order of the others.
+	// Moved says that both lists have the item, and that its position relative to the other items has changed.
 	Moved bool
 }
 
@@ -21,14 +21,14 @@ type Match struct {
 //
 //  1. They are equal.
 //  2. They have the same [ID].
-//  3. They are maps between the same neighbors, no id tells them apart, and they share an entry or are alone there.
+//  3. They are maps between the same neighbors, no decisive ID key differs, and they share an entry or are the only unpaired items there.
 func Pair(old, now []*yamltree.Node) []Match {
-	before, after := keys(old, Data), keys(now, Data)
-	p := inOrder(before, after)
+	before, after := keysOf(old, DataKey), keysOf(now, DataKey)
+	p := pairInOrder(before, after)
 	if slices.Contains(p.newOf, -1) && slices.Contains(p.oldOf, -1) {
-		p.byKey(before, after)
-		p.byKey(keys(old, Key), keys(now, Key))
-		p.byPlace(old, now)
+		p.pairByKey(before, after)
+		p.pairByKey(keysOf(old, IdentityKey), keysOf(now, IdentityKey))
+		p.pairByPosition(old, now)
 	}
 	out := p.matches()
 	for i, m := range out {
@@ -37,7 +37,7 @@ func Pair(old, now []*yamltree.Node) []Match {
 	return out
 }
 
-func keys(list []*yamltree.Node, key func(*yamltree.Node) string) []string {
+func keysOf(list []*yamltree.Node, key func(*yamltree.Node) string) []string {
 	out := make([]string, len(list))
 	for i, item := range list {
 		out[i] = key(item)
@@ -48,35 +48,35 @@ func keys(list []*yamltree.Node, key func(*yamltree.Node) string) []string {
 // pairing has, for each position in one list, the position in the other list or -1.
 type pairing struct{ newOf, oldOf []int }
 
-func (p pairing) join(old, now int) { p.newOf[old], p.oldOf[now] = now, old }
+func (p pairing) link(old, now int) { p.newOf[old], p.oldOf[now] = now, old }
 
-// inOrder pairs the keys that two lists have in the same order.
-func inOrder[K comparable](old, now []K) pairing {
+// pairInOrder returns the pairing for a common subsequence of old and now, see [textdiff.Common].
+func pairInOrder[K comparable](old, now []K) pairing {
 	p := pairing{slices.Repeat([]int{-1}, len(old)), slices.Repeat([]int{-1}, len(now))}
 	for _, at := range textdiff.Common(old, now) {
-		p.join(at[0], at[1])
+		p.link(at[0], at[1])
 	}
 	return p
 }
 
-// byKey pairs the remaining items with equal keys, the first with the first.
-func (p pairing) byKey(old, now []string) {
-	free := map[string][]int{}
+// pairByKey pairs the unpaired items that have equal keys. Items with a repeated key are paired in order.
+func (p pairing) pairByKey(old, now []string) {
+	unpaired := map[string][]int{}
 	for k, key := range now {
 		if p.oldOf[k] < 0 {
-			free[key] = append(free[key], k)
+			unpaired[key] = append(unpaired[key], k)
 		}
 	}
 	for i, key := range old {
-		if at := free[key]; p.newOf[i] < 0 && len(at) > 0 {
-			p.join(i, at[0])
-			free[key] = at[1:]
+		if at := unpaired[key]; p.newOf[i] < 0 && len(at) > 0 {
+			p.link(i, at[0])
+			unpaired[key] = at[1:]
 		}
 	}
 }
 
-// byPlace pairs the remaining maps that stand between the same neighbors.
-func (p pairing) byPlace(old, now []*yamltree.Node) {
+// pairByPosition pairs the unpaired maps that lie between the same two unmoved neighbors.
+func (p pairing) pairByPosition(old, now []*yamltree.Node) {
 	var removed, added []int
 	for _, m := range append(p.matches(), Match{}) {
 		switch {
@@ -85,45 +85,47 @@ func (p pairing) byPlace(old, now []*yamltree.Node) {
 		case m.Old < 0:
 			added = append(added, m.New)
 		case !m.Moved:
-			if len(removed) == 1 && len(added) == 1 && mayBeOne(old[removed[0]], now[added[0]]) {
-				p.join(removed[0], added[0])
+			if len(removed) == 1 && len(added) == 1 && mayBeSameItem(old[removed[0]], now[added[0]]) {
+				p.link(removed[0], added[0])
 			} else if len(removed) > 0 {
-				p.byEntry(old, now, removed, added)
+				p.pairBySharedEntry(old, now, removed, added)
 			}
 			removed, added = removed[:0], added[:0]
 		}
 	}
 }
 
-// byEntry pairs each removed map with the first added one that has its rarest entry.
-func (p pairing) byEntry(old, now []*yamltree.Node, removed, added []int) {
-	free := map[[2]string][]int{}
+// pairBySharedEntry pairs each removed map with the first unpaired added map that shares its rarest entry. removed
+// holds indexes of old, and added holds indexes of now.
+func (p pairing) pairBySharedEntry(old, now []*yamltree.Node, removed, added []int) {
+	unpaired := map[[2]string][]int{}
 	for _, k := range added {
 		for _, e := range now[k].Entries {
-			entry := [2]string{e.Key.Name, Data(e.Value)}
-			free[entry] = append(free[entry], k)
+			entry := [2]string{e.Key.Name, DataKey(e.Value)}
+			unpaired[entry] = append(unpaired[entry], k)
 		}
 	}
 	for _, i := range removed {
 		var rarest []int
 		for _, e := range old[i].Entries {
-			entry := [2]string{e.Key.Name, Data(e.Value)}
-			at := free[entry]
+			entry := [2]string{e.Key.Name, DataKey(e.Value)}
+			at := unpaired[entry]
 			for len(at) > 0 && p.oldOf[at[0]] >= 0 {
 				at = at[1:]
 			}
-			free[entry] = at
-			if len(at) > 0 && mayBeOne(old[i], now[at[0]]) && (rarest == nil || len(at) < len(rarest)) {
+			unpaired[entry] = at
+			if len(at) > 0 && mayBeSameItem(old[i], now[at[0]]) && (rarest == nil || len(at) < len(rarest)) {
 				rarest = at
 			}
 		}
 		if rarest != nil {
-			p.join(i, rarest[0])
+			p.link(i, rarest[0])
 		}
 	}
 }
 
-// matches lists the pairs and the remaining items. As few pairs as possible count as moved.
+// matches returns the pairs and the unpaired items in the order that [Pair] documents, without setting Changed. It
+// marks as few pairs as possible as moved.
 func (p pairing) matches() []Match {
 	positions := make([]int, len(p.newOf))
 	for i := range positions {
@@ -143,5 +145,5 @@ func (p pairing) matches() []Match {
 		out = append(out, Match{Old: i, New: k})
 		i, k = i+1, k+1
 	}
-	return out[:len(out)-1] // without the ends of the lists
+	return out[:len(out)-1] // drop the sentinel for the ends of the lists
 }

@@ -8,7 +8,7 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// Flow writes a value as YAML on one line. Only a block of text has several.
+// Flow returns n as YAML in flow style, or "" for nil. The result is one line, unless n contains a block scalar.
 func Flow(n *yamltree.Node) string {
 	var parts []string
 	switch {
@@ -28,26 +28,28 @@ func Flow(n *yamltree.Node) string {
 	return strings.TrimSuffix(string(yamltree.Append(nil, n)), "\n")
 }
 
-// widestName is the most columns that the name of an item gets.
-const widestName = 60
+// maxNameWidth is the width, in columns, to which [Brief] shortens a one-line scalar that does not fit.
+const maxNameWidth = 60
 
-// Brief writes an item on one line, whole if that takes at most width columns. Of a longer map it has the [ID] and the
-// entries that fit, as in `{ id: root, size: 4G, ... }`. The ID stays even if it does not fit.
+// Brief returns item on one line, abbreviated if it is wider than width columns. An abbreviated map shows its [ID] and
+// the entries that fit, as in `{ id: root, size: 4G, ... }`. The ID is shown even if it does not fit.
 func Brief(item *yamltree.Node, width int) string {
 	text := Flow(item)
 	switch {
 	case fits(text, width):
 		return text
 	case len(item.Items) > 0:
-		return "[" + Brief(item.Items[0], width-len("[, ...]")) + rest(len(item.Items)-1) + "]"
+		return "[" + Brief(item.Items[0], width-len("[, ...]")) + omissionSuffix(len(item.Items)-1) + "]"
 	case len(item.Entries) > 0:
 		return briefMap(item, width)
 	case strings.Contains(text, "\n"):
-		return shorten(diag.Clean(strings.Join(strings.Fields(item.Value), " ")), max(width, widestName/2))
+		return shorten(diag.Clean(strings.Join(strings.Fields(item.Value), " ")), max(width, maxNameWidth/2))
 	}
-	return shorten(text, widestName)
+	return shorten(text, maxNameWidth)
 }
 
+// briefMap abbreviates a map that is not empty to its [ID] entry, or else its first entry, and the other entries that
+// fit in width.
 func briefMap(item *yamltree.Node, width int) string {
 	key, _ := ID(item)
 	first := max(0, item.Index(key))
@@ -62,10 +64,11 @@ func briefMap(item *yamltree.Node, width int) string {
 		}
 		text = longer
 	}
-	return "{ " + text + rest(len(others)) + " }"
+	return "{ " + text + omissionSuffix(len(others)) + " }"
 }
 
-func rest(count int) string { return strings.Repeat(", ...", min(count, 1)) }
+// omissionSuffix returns ", ..." if omitted is positive, and "" if it is 0.
+func omissionSuffix(omitted int) string { return strings.Repeat(", ...", min(omitted, 1)) }
 
 func fits(text string, width int) bool {
 	return !strings.Contains(text, "\n") && diag.Width(text) <= width

@@ -8,8 +8,8 @@ type Entry struct {
 	Old, New *yamltree.Node
 }
 
-// PairEntries is [Pair] for maps: it returns the keys of the second in their order, then those that only the first has.
-// A value that is no map has no keys.
+// PairEntries is like [Pair], but for maps. It returns the keys of now in order, then the keys that only old has. A
+// value that is not a map is treated as an empty map.
 func PairEntries(old, now *yamltree.Node) (out []Entry) {
 	for _, key := range now.Keys() {
 		out = append(out, Entry{key, old.Get(key), now.Get(key)})
@@ -22,13 +22,15 @@ func PairEntries(old, now *yamltree.Node) (out []Entry) {
 	return out
 }
 
-// Renamed is the least [Content.Similarity] at which a removed and a new config count as one, as in git.
-const Renamed = 0.5
+// RenameThreshold is the minimum [Content.Similarity] at which a removed config and a new one are treated as a rename,
+// as in git.
+const RenameThreshold = 0.5
 
-// Content has the keys in some trees, each alone and with each scalar that it holds.
+// Content is a set of features for estimating how similar trees are. Each scalar contributes two: its nearest enclosing
+// key alone, and that key together with the scalar.
 type Content map[[2]string]bool
 
-// ContentOf returns the content of some trees.
+// ContentOf returns the combined Content of trees.
 func ContentOf(trees ...*yamltree.Node) Content {
 	out := Content{}
 	for _, n := range trees {
@@ -37,9 +39,10 @@ func ContentOf(trees ...*yamltree.Node) Content {
 	return out
 }
 
+// add adds the features of n, whose nearest enclosing key is key.
 func (c Content) add(key string, n *yamltree.Node) {
 	if n.Kind == yamltree.Scalar {
-		c[[2]string{key}], c[[2]string{key, Data(n)}] = true, true
+		c[[2]string{key}], c[[2]string{key, DataKey(n)}] = true, true
 	}
 	for _, e := range n.Entries {
 		c.add(e.Key.Name, e.Value)
@@ -49,11 +52,11 @@ func (c Content) add(key string, n *yamltree.Node) {
 	}
 }
 
-// Similarity is the share of two contents that both have, from 0 to 1.
+// Similarity returns the fraction of their features that c and other share (the Dice coefficient), from 0 to 1.
 func (c Content) Similarity(other Content) float64 {
 	shared := 0
-	for part := range c {
-		if other[part] {
+	for feature := range c {
+		if other[feature] {
 			shared += 2
 		}
 	}

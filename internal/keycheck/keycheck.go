@@ -15,7 +15,7 @@ import (
 
 // The codes of this package, all warnings; docs/errors.md explains each with an example.
 const (
-	// CodeKey is a key that Image Customizer does not know in its place.
+	// CodeKey is a key that Image Customizer does not know in that map.
 	CodeKey diag.Code = "T0480"
 	// CodeValue is a value that its key does not allow.
 	CodeValue diag.Code = "T0481"
@@ -34,42 +34,43 @@ type Mistake struct {
 
 // Checker checks the configs of one image. It is not safe for concurrent use.
 type Checker struct {
-	// Strict also reports the unknown keys and values that resemble nothing.
+	// Strict also reports unknown keys and values that resemble no known one.
 	Strict bool
 
-	previous *yamltree.Node
-	guesses  map[unknownKey]guess
-	path     yamltree.Path
-	found    []Mistake
+	previous *yamltree.Node       // the config of the previous call of Check
+	guesses  map[unknownKey]guess // cache of guessKey
+	path     yamltree.Path        // of the value being checked
+	mistakes []Mistake
 }
 
 // Check returns the mistakes in a config. It skips the values that the config shares with that of the previous call,
 // and so does not return their mistakes again. Neighboring cells share most values.
 func (c *Checker) Check(config *yamltree.Node) []Mistake {
-	c.found = nil
+	c.mistakes = nil
 	if config != c.previous {
-		c.value(config, c.previous, nil, ic.Config)
+		c.checkValue(config, c.previous, nil, ic.Config)
 	}
 	c.previous = config
-	return c.found
+	return c.mistakes
 }
 
-// value checks n against its type. previous is the value at the same path in the previous config, or nil. key is nil
-// for an item.
-func (c *Checker) value(n, previous *yamltree.Node, key *yamltree.Key, t *ic.Type) {
+// checkValue checks n against its type. previous is the value at the same path in the previous config, or nil. key is
+// nil for an item.
+func (c *Checker) checkValue(n, previous *yamltree.Node, key *yamltree.Key, t *ic.Type) {
 	switch {
 	case !hasShape(n, t):
 		c.wrongShape(n, key, t)
 	case n.Kind == yamltree.Map:
-		c.entries(n, previous, t)
+		c.checkEntries(n, previous, t)
 	case n.Kind == yamltree.List:
-		c.items(n, previous.List(), t.Item)
+		c.checkItems(n, previous.List(), t.Item)
 	case !isAllowed(n, t):
 		c.wrongValue(n, t)
 	}
 }
 
-func (c *Checker) entries(n, previous *yamltree.Node, t *ic.Type) {
+// checkEntries checks the entries of the map n, whose type is t. It skips those that n shares with previous.
+func (c *Checker) checkEntries(n, previous *yamltree.Node, t *ic.Type) {
 	for i, e := range n.Entries {
 		var before *yamltree.Node
 		if previous != nil && i < len(previous.Entries) && previous.Entries[i].Key == e.Key {
@@ -80,7 +81,7 @@ func (c *Checker) entries(n, previous *yamltree.Node, t *ic.Type) {
 		}
 		c.path = append(c.path, yamltree.Step{Key: e.Key.Name, Index: -1})
 		if known := t.Get(e.Key.Name); known != nil {
-			c.value(e.Value, before, e.Key, known)
+			c.checkValue(e.Value, before, e.Key, known)
 		} else {
 			c.wrongKey(e, n, t)
 		}
@@ -88,7 +89,9 @@ func (c *Checker) entries(n, previous *yamltree.Node, t *ic.Type) {
 	}
 }
 
-func (c *Checker) items(n *yamltree.Node, previous []*yamltree.Node, t *ic.Type) {
+// checkItems checks each item of the list n against the item type t. It skips those that previous has at the same
+// index.
+func (c *Checker) checkItems(n *yamltree.Node, previous []*yamltree.Node, t *ic.Type) {
 	for i, item := range n.Items {
 		var before *yamltree.Node
 		if i < len(previous) {
@@ -96,31 +99,33 @@ func (c *Checker) items(n *yamltree.Node, previous []*yamltree.Node, t *ic.Type)
 		}
 		if item != before {
 			c.path = append(c.path, yamltree.Step{Index: i})
-			c.value(item, before, nil, t)
+			c.checkValue(item, before, nil, t)
 			c.path = c.path[:len(c.path)-1]
 		}
 	}
 }
 
-// subject returns the current path as messages show it.
-func (c *Checker) subject() string {
+// displayPath returns the current path as messages show it.
+func (c *Checker) displayPath() string {
 	return append(yamltree.Path{}.Key("config"), c.path.General()...).String()
 }
 
 // warn adds a mistake about the value at the current path.
 func (c *Checker) warn(n *yamltree.Node, d diag.Diagnostic) {
-	d.Severity, d.Path = diag.Warning, c.subject()
-	c.found = append(c.found, Mistake{Diagnostic: d, At: slices.Clone(c.path), Value: n})
+	d.Severity, d.Path = diag.Warning, c.displayPath()
+	c.mistakes = append(c.mistakes, Mistake{Diagnostic: d, At: slices.Clone(c.path), Value: n})
 }
 
-// warnOfUnknown adds a mistake about a key or value that resembles nothing, and may be one of a later release.
-func (c *Checker) warnOfUnknown(n *yamltree.Node, d diag.Diagnostic) {
+// warnMaybeNewer adds a mistake about a key or value that resembles no known one, with a note that it may belong to a
+// newer Image Customizer.
+func (c *Checker) warnMaybeNewer(n *yamltree.Node, d diag.Diagnostic) {
 	d.Notes = []string{"tailor knows Image Customizer " + ic.Version +
 		". If you build with a newer one, remove `imageCustomizer` from `checks`"}
 	c.warn(n, d)
 }
 
-// labelOf returns the place of a value. For the content of a `$text` file, which may be secret, it is the directive.
+// labelOf returns the label that points at n. For the content of a `$text` file, which may be secret, it points at the
+// directive instead.
 func labelOf(n *yamltree.Node, key *yamltree.Key) []diag.Label {
 	sites := n.Via.Sites()
 	if n.Style == yamltree.Whole && len(sites) > 0 {

@@ -9,24 +9,25 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// unknownKey is a key of a source that the map around it does not know.
+// unknownKey is a key in a source file, with the type of the map that does not allow it. It indexes the cache of
+// guesses.
 type unknownKey struct {
-	key *yamltree.Key
-	in  *ic.Type
+	key    *yamltree.Key
+	parent *ic.Type
 }
 
-// guess has the known keys that an unknown one may stand for, judged by the name alone.
+// guess holds the known keys that an unknown key may be meant as, judged by its name alone.
 type guess struct {
-	typo   []string // keys of the same map with nearly that name
-	longer []string // keys of the same map that it abbreviates, see [extensions]
-	homes  []home   // other maps that have it, the nearest first
+	typo      []string       // keys of the same map with nearly that name
+	longer    []string       // keys of the same map that it abbreviates, see [expansions]
+	otherMaps []candidateMap // other maps that allow the key, the nearest first
 }
 
-// home is a map that has a key.
-type home struct {
-	path     []string // as [ic.Type.Walk] spells it
-	of       *ic.Type // of the key's value
-	distance int      // the levels up and then down that lead there
+// candidateMap is a map of the config in which a misplaced key would be valid.
+type candidateMap struct {
+	path      []string // in the format of [ic.Type.Walk]
+	valueType *ic.Type // the type of the key's value in that map
+	distance  int      // levels up plus levels down from the map that has the key
 }
 
 // wrongKey reports an entry of the map n, whose type t does not know its key.
@@ -36,48 +37,50 @@ func (c *Checker) wrongKey(e yamltree.Entry, n *yamltree.Node, t *ic.Type) {
 		return
 	}
 	at := diag.Label{Span: e.Key.Span}
-	for _, near := range []*yamltree.Node{n, e.Value} { // a key does not know the includes that brought it
+	for _, near := range []*yamltree.Node{n, e.Value} { // a key has no include chain, so use that of a node in its file
 		if near.Span.File == at.Span.File {
 			at.Via = near.Via.Sites()
 		}
 	}
 	d := diag.Diagnostic{
 		Code: CodeKey, Labels: []diag.Label{at}, Help: help,
-		Message: "Image Customizer has no key `" + c.subject() + "`",
+		Message: "Image Customizer has no key `" + c.displayPath() + "`",
 	}
 	if help != "" {
 		c.warn(e.Value, d)
 		return
 	}
 	d.Help = "remove it, or write " + diag.Either(t.KeyNames())
-	c.warnOfUnknown(e.Value, d)
+	c.warnMaybeNewer(e.Value, d)
 }
 
-// keyHelp returns the correction of an unknown key, or "" if the key resembles nothing.
+// keyHelp suggests a correction for e, whose key the map type t does not allow. It returns "" if the key resembles no
+// known one.
 func (c *Checker) keyHelp(e yamltree.Entry, t *ic.Type) string {
 	if last := len(c.path) - 1; last > 0 && c.path[last-1].Key == e.Key.Name {
 		return "remove this `" + e.Key.Name + ":` and keep what is below it: the key is there twice"
 	}
-	g := c.guess(e.Key, t)
+	g := c.guessKey(e.Key, t)
 	meant := slices.Clip(g.typo)
 	for _, name := range g.longer {
-		if g.typo == nil && fits(e.Value, t.Get(name)) {
+		if g.typo == nil && resemblesType(e.Value, t.Get(name)) {
 			meant = append(meant, name)
 		}
 	}
 	if meant != nil {
 		return "did you mean " + diag.Either(meant) + "?"
 	}
-	return levelHelp(e, g.homes, len(c.path) == 1)
+	return levelHelp(e, g.otherMaps, len(c.path) == 1)
 }
 
-// levelHelp names the nearest homes that the value of an entry fits, or returns "". At the top of a config, a key of a
-// section is misplaced whatever its value, as in `packages: [vim]`.
-func levelHelp(e yamltree.Entry, homes []home, isAtTop bool) string {
+// levelHelp suggests moving e to the nearest of candidates in which its value has the right type, or returns "". At the
+// top of a config (isAtTop), a key that belongs one level down is misplaced whatever its value, as in `packages:
+// [vim]`.
+func levelHelp(e yamltree.Entry, candidates []candidateMap, isAtTop bool) string {
 	var meant []string
 	nearest := 0
-	for _, h := range homes {
-		if (meant == nil || h.distance == nearest) && (fits(e.Value, h.of) || isAtTop && h.distance == 1) {
+	for _, h := range candidates {
+		if (meant == nil || h.distance == nearest) && (resemblesType(e.Value, h.valueType) || isAtTop && h.distance == 1) {
 			meant, nearest = append(meant, strings.Join(append([]string{"config"}, h.path...), ".")), h.distance
 		}
 	}
@@ -87,15 +90,15 @@ func levelHelp(e yamltree.Entry, homes []home, isAtTop bool) string {
 	return "move `" + e.Key.Name + "` so that it is directly below " + diag.Either(meant)
 }
 
-// guess returns what a key at the current path may stand for. The result is cached, because a key of a later Image
-// Customizer can be in every cell.
-func (c *Checker) guess(key *yamltree.Key, t *ic.Type) guess {
+// guessKey returns what key, which is unknown in the map type t at the current path, may be meant as. The result is
+// cached, because a key of a newer Image Customizer can be in every cell.
+func (c *Checker) guessKey(key *yamltree.Key, t *ic.Type) guess {
 	g, ok := c.guesses[unknownKey{key, t}]
 	if ok {
 		return g
 	}
 	names := t.KeyNames()
-	g = guess{typo: typos(key.Name, names), longer: extensions(key.Name, names), homes: homesOf(key.Name, c.mapPath())}
+	g = guess{typo: typoCorrections(key.Name, names), longer: expansions(key.Name, names), otherMaps: candidateMaps(key.Name, c.mapPath())}
 	if c.guesses == nil {
 		c.guesses = map[unknownKey]guess{}
 	}
@@ -103,7 +106,7 @@ func (c *Checker) guess(key *yamltree.Key, t *ic.Type) guess {
 	return g
 }
 
-// mapPath returns the path of the map around the current key, as [ic.Type.Walk] spells it.
+// mapPath returns the path of the map that contains the current key, in the format of [ic.Type.Walk].
 func (c *Checker) mapPath() []string {
 	if len(c.path) == 1 {
 		return nil
@@ -111,13 +114,13 @@ func (c *Checker) mapPath() []string {
 	return strings.Split(c.path[:len(c.path)-1].General().String(), ".")
 }
 
-// homesOf returns the maps that a key in the map at here may have been meant for, the nearest first.
+// candidateMaps returns the maps that a key in the map at here may have been meant for, the nearest first.
 //
-// A name such as `services` or `deviceId` has one meaning in a config, wherever it stands. One such as `name`, `type`
-// or `size` could be a new key of any map. Such a key is misplaced only if it belongs to an enclosing map, to a map one
-// level down, or to exactly one map, which is in the same section.
-func homesOf(key string, here []string) []home {
-	var homes, farHomes []home
+// A name such as `services` or `deviceId` has one meaning in a config, wherever it occurs. A name such as `name`,
+// `type` or `size` could be a new key of any map. Such a key is misplaced only if it belongs to an enclosing map, to a
+// map one level down, or to exactly one map, which is in the same section.
+func candidateMaps(key string, here []string) []candidateMap {
+	var candidates, distant []candidateMap
 	ic.Config.Walk(func(path []string, m *ic.Type) {
 		t, shared := m.Get(key), 0
 		if t == nil {
@@ -126,30 +129,30 @@ func homesOf(key string, here []string) []home {
 		for shared < min(len(here), len(path)) && here[shared] == path[shared] {
 			shared++
 		}
-		h := home{path: path, of: t, distance: len(here) + len(path) - 2*shared}
+		h := candidateMap{path: path, valueType: t, distance: len(here) + len(path) - 2*shared}
 		isCommonWord := t.Shape != ic.List && t.Shape != ic.Map && key == strings.ToLower(key) && len(path) > 1
 		switch {
 		case !isCommonWord, h.distance == 1, shared == len(path):
-			homes = append(homes, h)
+			candidates = append(candidates, h)
 		default:
-			farHomes = append(farHomes, h)
+			distant = append(distant, h)
 		}
 	})
-	if homes == nil && len(farHomes) == 1 && len(here) > 0 && farHomes[0].path[0] == here[0] {
-		return farHomes
+	if candidates == nil && len(distant) == 1 && len(here) > 0 && distant[0].path[0] == here[0] {
+		return distant
 	}
-	slices.SortStableFunc(homes, func(a, b home) int { return a.distance - b.distance })
-	return homes
+	slices.SortStableFunc(candidates, func(a, b candidateMap) int { return a.distance - b.distance })
+	return candidates
 }
 
-// fits reports whether a value looks like one of a type. The shapes must agree. Of a list the first item must fit, and
-// of a map one key must be known.
-func fits(n *yamltree.Node, t *ic.Type) bool {
+// resemblesType reports whether n looks like a value of type t. The shapes must agree. In addition, the first item of a
+// list must resemble the item type, a map must have one known key, and a scalar must be allowed.
+func resemblesType(n *yamltree.Node, t *ic.Type) bool {
 	switch {
 	case !hasShape(n, t):
 		return false
 	case len(n.Items) > 0:
-		return fits(n.Items[0], t.Item)
+		return resemblesType(n.Items[0], t.Item)
 	case len(n.Entries) > 0:
 		return slices.ContainsFunc(n.Entries, func(e yamltree.Entry) bool { return t.Get(e.Key.Name) != nil })
 	}

@@ -12,7 +12,8 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// hasShape reports whether Image Customizer's YAML reader can decode a value into a type, whatever is inside it.
+// hasShape reports whether Image Customizer's YAML decoder accepts n for the type t, ignoring the items and entries of
+// n.
 func hasShape(n *yamltree.Node, t *ic.Type) bool {
 	switch {
 	case n.Kind == yamltree.Map:
@@ -22,13 +23,14 @@ func hasShape(n *yamltree.Node, t *ic.Type) bool {
 	case t.Shape == ic.Text || t.OrText || n.Type == yamltree.Null:
 		return true
 	case t.Shape == ic.Integer:
-		return n.Type == yamltree.Int || n.Type == yamltree.Float // the reader drops the fraction
+		return n.Type == yamltree.Int || n.Type == yamltree.Float // the decoder drops the fraction
 	}
-	return t.Shape == ic.Boolean && (n.Type == yamltree.Bool || isOldBoolean(n.Value))
+	return t.Shape == ic.Boolean && (n.Type == yamltree.Bool || isYAML11Bool(n.Value))
 }
 
-// isOldBoolean reports whether a text is a boolean of YAML 1.1, which the reader takes where it expects a boolean.
-func isOldBoolean(text string) bool {
+// isYAML11Bool reports whether text is a boolean only in YAML 1.1, such as `yes`. The decoder accepts these where it
+// expects a boolean.
+func isYAML11Bool(text string) bool {
 	return slices.Contains(strings.Fields("y Y yes Yes YES on On ON n N no No NO off Off OFF"), text)
 }
 
@@ -50,7 +52,7 @@ func (c *Checker) wrongShape(n *yamltree.Node, key *yamltree.Key, t *ic.Type) {
 		got = "a number"
 	}
 	c.warn(n, diag.Diagnostic{
-		Code: CodeShape, Message: "`" + c.subject() + "` must be " + want + ", not " + got, Labels: labelOf(n, key),
+		Code: CodeShape, Message: "`" + c.displayPath() + "` must be " + want + ", not " + got, Labels: labelOf(n, key),
 		Help: shapeHelp(n, key, t),
 	})
 }
@@ -60,7 +62,7 @@ func shapeHelp(n *yamltree.Node, key *yamltree.Key, t *ic.Type) string {
 	switch {
 	case t.Shape == ic.List:
 		return listHelp(n, key, t)
-	case len(n.Items) == 1 && fits(n.Items[0], t):
+	case len(n.Items) == 1 && resemblesType(n.Items[0], t):
 		return "write the item without the list around it: remove the `- ` or the brackets"
 	case t.Shape == ic.Map:
 		return mapHelp(n, key, t)
@@ -78,12 +80,12 @@ func shapeHelp(n *yamltree.Node, key *yamltree.Key, t *ic.Type) string {
 
 func listHelp(n *yamltree.Node, key *yamltree.Key, t *ic.Type) string {
 	switch {
-	case n.Kind == yamltree.Map && fits(n, t.Item):
+	case n.Kind == yamltree.Map && resemblesType(n, t.Item):
 		return "put `- ` before `" + n.Entries[0].Key.Name + "`, and indent the other keys of the item to match"
 	case t.Item.Shape == ic.Map:
 		return "write a list of maps; their keys are " + diag.List(t.Item.KeyNames())
-	case canQuote(n) && n.Type != yamltree.Bool && !strings.ContainsAny(n.Value, " ,"):
-		return "write `" + key.Name + ": [" + asWritten(n) + "]`"
+	case canShowInHelp(n) && n.Type != yamltree.Bool && !strings.ContainsAny(n.Value, " ,"):
+		return "write `" + key.Name + ": [" + flowText(n) + "]`"
 	}
 	return "write a list: each item on its own line, with `- ` before it"
 }
@@ -92,23 +94,23 @@ func mapHelp(n *yamltree.Node, key *yamltree.Key, t *ic.Type) string {
 	if t.Keys == nil {
 		return "write a line `NAME: VALUE` for each entry, without `- `"
 	}
-	var takers []string // the keys that the value may have been meant for
+	var candidates []string // the keys that the value may have been meant for
 	for _, k := range t.Keys {
 		isName := key == nil && k.Name == t.Keys[0].Name && (k.Name == "name" || k.Name == "path")
 		isMainList := k.Type.Shape == ic.List && !strings.HasSuffix(k.Name, ic.ListFilesSuffix)
-		if fits(n, k.Type) && (len(t.Keys) == 1 || isName || isMainList) {
-			takers = append(takers, k.Name)
+		if resemblesType(n, k.Type) && (len(t.Keys) == 1 || isName || isMainList) {
+			candidates = append(candidates, k.Name)
 		}
 	}
 	switch {
-	case takers == nil:
+	case candidates == nil:
 		return "write a map; its keys are " + diag.List(t.KeyNames())
-	case !canQuote(n):
-		return "put the " + n.Kind.String() + " below the key " + diag.Either(takers)
+	case !canShowInHelp(n):
+		return "put the " + n.Kind.String() + " below the key " + diag.Either(candidates)
 	case key == nil:
-		return "write `{ " + takers[0] + ": " + asWritten(n) + " }` as the item"
+		return "write `{ " + candidates[0] + ": " + flowText(n) + " }` as the item"
 	}
-	return "write `" + key.Name + ": { " + takers[0] + ": " + asWritten(n) + " }`"
+	return "write `" + key.Name + ": { " + candidates[0] + ": " + flowText(n) + " }`"
 }
 
 func numberHelp(n *yamltree.Node) string {
@@ -121,13 +123,13 @@ func numberHelp(n *yamltree.Node) string {
 	return "write it without quotes"
 }
 
-// canQuote reports whether a help can repeat a value: it is a scalar on one line of a YAML file.
-func canQuote(n *yamltree.Node) bool {
+// canShowInHelp reports whether a help can repeat the text of n: n is a scalar on one line of a YAML file.
+func canShowInHelp(n *yamltree.Node) bool {
 	return n.Kind == yamltree.Scalar && n.Style != yamltree.Whole && !strings.Contains(n.Span.Text(), "\n")
 }
 
-// asWritten returns a scalar as its author wrote it, with its `${...}`, in a form that can stand between brackets.
-func asWritten(n *yamltree.Node) string {
+// flowText returns the source text of the scalar n, with its `${...}`, quoted if that is needed inside `[ ]` or `{ }`.
+func flowText(n *yamltree.Node) string {
 	if n.Style != yamltree.Plain || n.Span.IsZero() {
 		return n.Span.Text()
 	}

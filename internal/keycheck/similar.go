@@ -6,14 +6,14 @@ import (
 	"tailor/internal/diag"
 )
 
-// typos returns the names that a word is a misspelling of. It is stricter than [diag.Nearest], which is for words that
-// are known to be wrong: `uninstall` and `zfs` are not misspellings of `install` and `xfs`.
-func typos(word string, names []string) (nearest []string) {
+// typoCorrections returns the closest of names that word may be a misspelling of. It is stricter than [diag.Nearest],
+// which is for words that are known to be wrong: `uninstall` and `zfs` are not misspellings of `install` and `xfs`.
+func typoCorrections(word string, names []string) (nearest []string) {
 	word = diag.Fold(strings.TrimSpace(word))
 	least := 0
 	for _, name := range names {
 		folded := diag.Fold(name)
-		edits := diag.Distance(word, folded, mostEdits)
+		edits := diag.Distance(word, folded, maxEdits)
 		if edits > 1 && stem(word) == stem(folded) {
 			edits = 1
 		}
@@ -38,7 +38,7 @@ func stem(word string) string {
 	return word
 }
 
-// allowedEdits returns how many wrong letters still make a word a misspelling of a name.
+// allowedEdits returns the largest edit distance at which word is still a misspelling of name.
 func allowedEdits(word, name string) int {
 	const short, long = 4, 8
 	switch {
@@ -47,19 +47,19 @@ func allowedEdits(word, name string) int {
 	case word[0] != name[0] && len(name) <= short && word[1:] != name: // `zfs` and `xfs`, but not `uefi` and `efi`
 		return 0
 	case word[0] == name[0] && len(name) >= long:
-		return mostEdits
+		return maxEdits
 	}
 	return 1
 }
 
 const (
-	mostEdits = 2
-	digits    = "0123456789"
+	maxEdits = 2
+	digits   = "0123456789"
 )
 
-// extensions returns the names that a word abbreviates. The word is their start, as `dest` is of `destination`, or
-// their end, as `groups` is of `secondaryGroups`.
-func extensions(word string, names []string) (longer []string) {
+// expansions returns the names that word abbreviates: word is a prefix, as `dest` is of `destination`, or a suffix, as
+// `groups` is of `secondaryGroups`.
+func expansions(word string, names []string) (longer []string) {
 	const shortest = 4
 	word = strings.ToLower(word)
 	for _, name := range names {

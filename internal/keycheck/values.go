@@ -12,35 +12,37 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// patterns has the compiled pattern of each syntax.
-var patterns = sync.OnceValue(func() map[*ic.Syntax]*regexp.Regexp {
+// syntaxPatterns has the compiled pattern of each syntax.
+var syntaxPatterns = sync.OnceValue(func() map[*ic.Syntax]*regexp.Regexp {
 	return map[*ic.Syntax]*regexp.Regexp{
 		ic.Size: regexp.MustCompile(ic.Size.Pattern), ic.UUID: regexp.MustCompile(ic.UUID.Pattern),
 	}
 })
 
-// foreignSize matches a size as other programs take it, such as `4GB`, `512Mi` or `1.5g`.
+// foreignSize matches a size in the notation of other programs, such as `4GB`, `512Mi` or `1.5g`. Its groups are the
+// integer, the fraction and the unit letter.
 var foreignSize = sync.OnceValue(func() *regexp.Regexp {
 	return regexp.MustCompile(`(?i)^(\d+)(\.\d+)? ?([KMGT])i?B?$`)
 })
 
-// isAllowed reports whether a type allows a value that has its shape. An empty text stands for the default.
+// isAllowed reports whether the type t allows the value n, which must have t's shape. Null and an empty string select
+// the default, and are always allowed.
 func isAllowed(n *yamltree.Node, t *ic.Type) bool {
 	if t.Values == nil && t.Syntax == nil || n.Value == "" || n.IsNull() {
 		return true
 	}
-	return slices.Contains(t.Values, n.Value) || t.Syntax != nil && patterns()[t.Syntax].MatchString(n.Value)
+	return slices.Contains(t.Values, n.Value) || t.Syntax != nil && syntaxPatterns()[t.Syntax].MatchString(n.Value)
 }
 
 // wrongValue reports a scalar that its type does not allow.
 func (c *Checker) wrongValue(n *yamltree.Node, t *ic.Type) {
 	d := diag.Diagnostic{
 		Code: CodeValue, Labels: labelOf(n, nil), Help: "write " + allowedValues(t),
-		Message: "Image Customizer does not allow " + directives.ShownText(n) + " for `" + c.subject() + "`",
+		Message: "Image Customizer does not allow " + directives.ShownText(n) + " for `" + c.displayPath() + "`",
 	}
-	meant := typos(n.Value, t.Values)
+	meant := typoCorrections(n.Value, t.Values)
 	if meant == nil {
-		meant = extensions(n.Value, t.Values)
+		meant = expansions(n.Value, t.Values)
 	}
 	var size []string
 	if t.Syntax == ic.Size {
@@ -55,7 +57,7 @@ func (c *Checker) wrongValue(n *yamltree.Node, t *ic.Type) {
 		d.Help = "did you mean " + diag.Either(meant) + "?"
 	case n.Type == yamltree.String: // a later release may know a new word, but hardly a number or a boolean
 		if c.Strict {
-			c.warnOfUnknown(n, d)
+			c.warnMaybeNewer(n, d)
 		}
 		return
 	}

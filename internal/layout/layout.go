@@ -1,4 +1,5 @@
-// Package layout knows what the paths in a workspace mean. All paths have slashes.
+// Package layout defines the file and directory names of a workspace, and matches paths against them. All paths use
+// slashes.
 package layout
 
 import (
@@ -21,8 +22,8 @@ const DefaultOutput = "out"
 // DefaultImages is the directory of the built images, unless `--images-dir` names another.
 const DefaultImages = "artifacts"
 
-// Record is the directory in which an export remembers its configs.
-const Record = ".tailor-record"
+// RecordDir is the directory in which an export keeps its record of the exported configs.
+const RecordDir = ".tailor-record"
 
 // FragmentPrefix starts the name of each directory with fragments.
 const FragmentPrefix = "by-"
@@ -43,7 +44,7 @@ func ImageDir(name string) string {
 // IsYAML reports whether a name has one of the two extensions that a config can have.
 func IsYAML(name string) bool { return path.Ext(name) == ".yaml" || path.Ext(name) == ".yml" }
 
-// Stem returns a name without such an extension.
+// Stem returns name without its `.yaml` or `.yml` extension.
 func Stem(name string) string {
 	if IsYAML(name) {
 		return strings.TrimSuffix(name, path.Ext(name))
@@ -51,35 +52,36 @@ func Stem(name string) string {
 	return name
 }
 
-// MemberDir returns the directory or the pattern in an entry of `images`, which may also name the image.yaml there.
+// MemberDir returns the directory or glob in an entry of `images`, without a trailing `/image.yaml`.
 func MemberDir(entry string) string { return path.Clean(strings.TrimSuffix(entry, "/"+Image)) }
 
 // Matches reports whether an entry of `images` matches a directory.
 func Matches(entry, dir string) bool { return doublestar.MatchUnvalidated(MemberDir(entry), dir) }
 
-// Takes is Matches for `images.members`, whose wildcards pass over the root and hidden directories.
-func Takes(entry, dir string) bool {
+// MatchesMember is [Matches] for an entry of `images.members`, whose wildcards skip the root and hidden directories.
+func MatchesMember(entry, dir string) bool {
 	member := MemberDir(entry)
 	return Matches(entry, dir) && (!IsHidden(dir) || IsHidden(member)) && (dir != "." || member == ".")
 }
 
-// IsHidden reports whether a name in a path starts with a dot.
+// IsHidden reports whether any element of the path name starts with a dot. The path "." is not hidden.
 func IsHidden(name string) bool { return name != "." && strings.Contains("/"+name, "/.") }
 
-// Covers reports whether one of some globs matches a path, or a directory around it.
+// Covers reports whether one of globs matches name or one of its ancestor directories.
 func Covers(globs []string, name string) bool {
 	return slices.ContainsFunc(globs, func(glob string) bool {
 		return doublestar.MatchUnvalidated(glob, name) || doublestar.MatchUnvalidated(glob+"/**", name)
 	})
 }
 
-// Fills reports whether one of some globs covers a directory, or names something in it.
-func Fills(globs []string, dir string) bool {
+// Overlaps reports whether one of globs covers dir, as in [Covers], or starts with dir and so names something inside
+// it.
+func Overlaps(globs []string, dir string) bool {
 	isInside := func(glob string) bool { return strings.HasPrefix(glob, EscapeGlob(dir)+"/") }
 	return Covers(globs, dir) || slices.ContainsFunc(globs, isInside)
 }
 
-// EscapeGlob returns a pattern of doublestar that matches only the path itself.
+// EscapeGlob returns a doublestar pattern that matches only the literal path name.
 func EscapeGlob(name string) string {
 	return strings.NewReplacer(`*`, `\*`, `?`, `\?`, `[`, `\[`, `]`, `\]`, `{`, `\{`, `}`, `\}`, `\`, `\\`).Replace(name)
 }

@@ -12,13 +12,13 @@ func TestPaths(t *testing.T) {
 	for i, c := range [][2]bool{ // one that holds, and one that does not
 		{layout.Covers(globs, "gen/x.d/y"), layout.Covers(globs, "gen")},
 		{layout.Covers(globs, "[a]*"), layout.Covers(globs, "ab")},
-		{layout.Fills(globs, "gen"), layout.Fills(globs, "ge")},
+		{layout.Overlaps(globs, "gen"), layout.Overlaps(globs, "ge")},
 		{layout.IsFragment("g/by-e/a.yaml"), layout.IsFragment("g/by-e.yaml")},
 		{layout.IsHidden("a/.b/c"), layout.IsHidden("a/b.c")},
 		{layout.IsYAML("a.yml"), layout.IsYAML("a.yaml.bak")},
 		{layout.Matches("*", ".g"), layout.Matches("*", "a/g")},
-		{layout.Takes(".g", ".g"), layout.Takes("*", ".g")},
-		{layout.Takes("**", "a/g"), layout.Takes("**", ".")},
+		{layout.MatchesMember(".g", ".g"), layout.MatchesMember("*", ".g")},
+		{layout.MatchesMember("**", "a/g"), layout.MatchesMember("**", ".")},
 	} {
 		if !c[0] || c[1] {
 			t.Errorf("case %d: %v", i, c)

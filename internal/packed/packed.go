@@ -1,5 +1,5 @@
-// Package packed keeps many similar texts in little memory. A text becomes a list of passages in a store, which gets
-// each line once. See BenchmarkCold.
+// Package packed stores many similar texts in little memory. A text becomes a list of byte ranges in a shared store,
+// which holds each distinct line once. See BenchmarkCold.
 package packed
 
 import (
@@ -9,19 +9,20 @@ import (
 	"hash/maphash"
 )
 
-// Text is a packed text. The zero Text stands for none.
+// Text is a packed text. The zero Text means that there is no text, and cannot be unpacked.
 type Text struct {
-	store    *[]byte
-	passages string // the start and the length of each; none stands for the whole store
+	store  *[]byte
+	ranges string // uvarint pairs of start and length in store; "" means the whole store
 }
 
-// In returns the text. It uses room if that is large enough. Do not call it while its Packer is at work.
-func (t Text) In(room []byte) []byte {
-	if t.passages == "" {
-		return append(room[:0], *t.store...)
+// Unpack returns the text, reusing buf if it is large enough. It must not run concurrently with the [Packer] that made
+// t.
+func (t Text) Unpack(buf []byte) []byte {
+	if t.ranges == "" {
+		return append(buf[:0], *t.store...)
 	}
-	text := room[:0]
-	for rest := []byte(t.passages); len(rest) > 0; {
+	text := buf[:0]
+	for rest := []byte(t.ranges); len(rest) > 0; {
 		start, n := binary.Uvarint(rest)
 		length, m := binary.Uvarint(rest[n:])
 		text, rest = append(text, (*t.store)[start:start+length]...), rest[n+m:]
@@ -29,84 +30,85 @@ func (t Text) In(room []byte) []byte {
 	return text
 }
 
-// Plain returns a Text that keeps a text as it is.
+// Plain returns a Text that wraps text without packing or copying it.
 func Plain(text []byte) Text { return Text{store: &text} }
 
-// Packer packs one text after the other.
+// Packer packs a series of similar texts. It is not safe for concurrent use.
 type Packer struct {
 	// End is the byte that ends a line.
 	End byte
 
-	store    *[]byte
-	starts   map[uint64]int // of the lines in the store, by their hashes
-	seed     maphash.Seed
-	count    int
-	passages []byte
+	store  *[]byte
+	starts map[uint64]int // the offset of each line in store, by the hash of the line
+	seed   maphash.Seed
+	count  int    // how many non-empty texts were packed
+	ranges []byte // reused for the ranges of each text
 }
 
-// batch is the number of texts that share a store. The first one is in it as a whole, so its neighbors have few
-// passages.
-const batch = 64
+// textsPerStore is the number of texts that share a store. The first is stored whole, so that the similar texts after
+// it need few ranges.
+const textsPerStore = 64
 
 // Pack returns a packed copy of a text.
 func (p *Packer) Pack(text []byte) Text {
 	if len(text) == 0 {
 		return Plain(nil)
 	}
-	if p.count%batch == 0 {
-		p.begin(text)
+	if p.count%textsPerStore == 0 {
+		p.newStore(text)
 	}
-	p.count, p.passages = p.count+1, p.passages[:0]
+	p.count, p.ranges = p.count+1, p.ranges[:0]
 	for len(text) > 0 {
 		line := p.firstLine(text)
 		start := p.starts[maphash.Bytes(p.seed, line)]
-		length := common((*p.store)[start:], text)
+		length := commonPrefixLen((*p.store)[start:], text)
 		if length < len(line) {
-			start, length = p.add(line), len(line)
+			start, length = p.addLine(line), len(line)
 		} else if length < len(text) {
 			length = bytes.LastIndexByte(text[:length], p.End) + 1
 		}
 		for _, n := range [...]int{start, length} {
-			p.passages = binary.AppendUvarint(p.passages, uint64(n)) //nolint:gosec // not negative
+			p.ranges = binary.AppendUvarint(p.ranges, uint64(n)) //nolint:gosec // not negative
 		}
 		text = text[length:]
 	}
-	return Text{p.store, string(p.passages)}
+	return Text{p.store, string(p.ranges)}
 }
 
-// begin starts a store with a text.
-func (p *Packer) begin(text []byte) {
-	var room []byte
+// newStore starts a new store that contains text. It reuses the buffer of the previous store, whose texts get a copy.
+func (p *Packer) newStore(text []byte) {
+	var buf []byte
 	if p.store == nil {
 		p.seed, p.starts = maphash.MakeSeed(), map[uint64]int{}
 	} else {
-		room, *p.store = (*p.store)[:0], bytes.Clone(*p.store)
+		buf, *p.store = (*p.store)[:0], bytes.Clone(*p.store)
 	}
 	clear(p.starts)
-	for p.store = &room; len(room) < len(text); {
-		p.add(p.firstLine(text[len(room):]))
+	for p.store = &buf; len(buf) < len(text); {
+		p.addLine(p.firstLine(text[len(buf):]))
 	}
 }
 
-// add appends a line to the store, and returns its start.
-func (p *Packer) add(line []byte) int {
+// addLine appends a line to the store, and returns its start.
+func (p *Packer) addLine(line []byte) int {
 	start := len(*p.store)
 	p.starts[maphash.Bytes(p.seed, line)], *p.store = start, append(*p.store, line...)
 	return start
 }
 
+// firstLine returns text up to and including the first End, or all of it if there is none.
 func (p *Packer) firstLine(text []byte) []byte {
 	return text[:cmp.Or(bytes.IndexByte(text, p.End)+1, len(text))]
 }
 
-// common returns the number of bytes with which two texts begin alike.
-func common(a, b []byte) (n int) {
+// commonPrefixLen returns the length of the longest common prefix of a and b.
+func commonPrefixLen(a, b []byte) (n int) {
 	const step = 16
-	most := min(len(a), len(b))
-	for n+step <= most && [step]byte(a[n:]) == [step]byte(b[n:]) {
+	limit := min(len(a), len(b))
+	for n+step <= limit && [step]byte(a[n:]) == [step]byte(b[n:]) {
 		n += step
 	}
-	for n < most && a[n] == b[n] {
+	for n < limit && a[n] == b[n] {
 		n++
 	}
 	return n

@@ -18,7 +18,7 @@ func TestRoundTrip(t *testing.T) {
 			all[i] = p.Pack([]byte(text(i)))
 		}
 		for i, one := range all {
-			if got := string(one.In(room)); got != text(i) {
+			if got := string(one.Unpack(room)); got != text(i) {
 				t.Fatalf("text %d of %d lines is %.40q", i, lines, got)
 			}
 		}
@@ -32,7 +32,7 @@ func FuzzRoundTrip(f *testing.F) {
 	f.Fuzz(func(t *testing.T, a, b, c string) {
 		p := packed.Packer{End: '\n'}
 		for _, text := range []string{a, b, c, b + a} {
-			if got := string(p.Pack([]byte(text)).In(nil)); got != text {
+			if got := string(p.Pack([]byte(text)).Unpack(nil)); got != text {
 				t.Errorf("%q became %q", text, got)
 			}
 		}

@@ -1,4 +1,4 @@
-// Package relpath makes relative paths of the operating system.
+// Package relpath converts between relative and absolute paths of the operating system.
 package relpath
 
 import (
@@ -6,8 +6,8 @@ import (
 	"path/filepath"
 )
 
-// FromHere returns a path from the current directory.
-func FromHere(name string) string {
+// FromCwd returns name relative to the current directory, or unchanged if that is impossible.
+func FromCwd(name string) string {
 	dir, _ := os.Getwd()
 	abs, _ := filepath.Abs(name)
 	if rel, err := filepath.Rel(dir, abs); err == nil {
@@ -16,18 +16,18 @@ func FromHere(name string) string {
 	return name
 }
 
-// Local returns the path from a directory to one below it, or "".
-func Local(dir, below string) string {
-	if rel, err := filepath.Rel(dir, below); err == nil && filepath.IsLocal(rel) {
+// Local returns name relative to dir, or "" if name is outside dir. It returns "." for dir itself.
+func Local(dir, name string) string {
+	if rel, err := filepath.Rel(dir, name); err == nil && filepath.IsLocal(rel) {
 		return rel
 	}
 	return ""
 }
 
-// IsWithin reports whether a clean path is a directory or inside it.
+// IsWithin reports whether the clean path name is dir or inside it.
 func IsWithin(name, dir string) bool { return Local(dir, name) != "" }
 
-// Resolve joins a directory and a path, unless the path is absolute.
+// Resolve returns name joined to dir, or just name, cleaned, if it is absolute.
 func Resolve(dir, name string) string {
 	if filepath.IsAbs(name) {
 		return filepath.Clean(name)
@@ -35,8 +35,8 @@ func Resolve(dir, name string) string {
 	return filepath.Join(dir, name)
 }
 
-// Below returns the paths of names in a directory.
-func Below(dir string, names []string) []string {
+// JoinAll joins dir to each of names.
+func JoinAll(dir string, names []string) []string {
 	out := make([]string, len(names))
 	for i, name := range names {
 		out[i] = filepath.Join(dir, name)

@@ -11,20 +11,21 @@ import (
 	"strings"
 )
 
-// batch is a `git cat-file --batch`. It starts with the first request.
+// batch is a running `git cat-file --batch` process. It is started by the first request.
 type batch struct {
-	ctx  context.Context
-	cmd  *exec.Cmd
-	in   io.WriteCloser
-	out  *bufio.Reader
-	said strings.Builder
-	// end is a name that no object has. With `--filters`, git gives the size that an object has before its filter, so
-	// each request is followed by one for this name, whose answer ends the content.
-	end string
+	ctx    context.Context
+	cmd    *exec.Cmd
+	in     io.WriteCloser
+	out    *bufio.Reader
+	stderr strings.Builder
+	// sentinel is a name that no object has. With `--filters`, git reports the size of an object before filtering, so
+	// each request is followed by one for this name, whose "missing" response marks the end of the content.
+	sentinel string
 }
 
-func (g git) batch(ctx context.Context, args ...string) *batch {
-	return &batch{ctx: ctx, cmd: g.command(ctx, args...), end: "?" + rand.Text()}
+// newBatch returns a batch that runs git with args. It does not start the process.
+func (g git) newBatch(ctx context.Context, args ...string) *batch {
+	return &batch{ctx: ctx, cmd: g.command(ctx, args...), sentinel: "?" + rand.Text()}
 }
 
 func (b *batch) start() (err error) {
@@ -35,23 +36,24 @@ func (b *batch) start() (err error) {
 	if err != nil {
 		return err
 	}
-	b.out, b.cmd.Stderr = bufio.NewReaderSize(out, 1<<16), &b.said
+	b.out, b.cmd.Stderr = bufio.NewReaderSize(out, 1<<16), &b.stderr
 	return b.cmd.Start()
 }
 
-// copy writes the content of an object, and a line feed. Do not use the batch after an error.
+// copy sends request, an input line of `git cat-file --batch`, and writes the content of the object and a line feed to
+// the writer. Do not use the batch after an error.
 func (b *batch) copy(to io.Writer, request string) error {
 	if b.out == nil {
 		if err := b.start(); err != nil {
 			return b.fail(err)
 		}
 	}
-	fmt.Fprintf(b.in, "%s\n%s\n", request, b.end) // if git has ended, there is no answer
+	fmt.Fprintf(b.in, "%s\n%s\n", request, b.sentinel) // if git has ended, there is no answer
 	header, err := b.out.ReadString('\n')
 	if object, isMissing := strings.CutSuffix(header, " missing\n"); isMissing {
 		err = errors.New("the repository lacks the object " + object)
 	}
-	for last := b.end + " missing\n"; err == nil || errors.Is(err, bufio.ErrBufferFull); {
+	for last := b.sentinel + " missing\n"; err == nil || errors.Is(err, bufio.ErrBufferFull); {
 		var line []byte
 		if line, err = b.out.ReadSlice('\n'); string(line) == last {
 			return nil
@@ -70,9 +72,10 @@ func (b *batch) read(request string) (string, error) {
 	return strings.TrimSuffix(content.String(), "\n"), err
 }
 
+// fail stops git and returns err as an error of this package, with the error output of git.
 func (b *batch) fail(err error) error {
 	b.close()
-	return failure(b.ctx, "cat-file", b.said.String(), err)
+	return classifyError(b.ctx, "cat-file", b.stderr.String(), err)
 }
 
 // close waits until git has ended.
@@ -80,6 +83,6 @@ func (b *batch) close() {
 	if b.cmd.Process != nil && b.cmd.ProcessState == nil {
 		_ = b.in.Close()
 		_, _ = io.Copy(io.Discard, b.out)
-		_ = b.cmd.Wait() // a failure shows in the answers
+		_ = b.cmd.Wait() // copy detects a failure when it reads the response
 	}
 }

@@ -11,18 +11,18 @@ import (
 	"tailor/internal/view"
 )
 
-// Checkout is the [view.View] of a revision as `git checkout` would give it in place of a working tree: the files that
-// git ignores are still there.
+// Checkout is the [view.View] of a revision as `git checkout` would leave it in the working tree: the files of the
+// revision, plus the files on disk that git ignores.
 type Checkout struct {
 	tree *Tree
 	mu   sync.Mutex // guards work
 	work *WorkTree
-	omit func(name string) bool
+	omit func(name string) bool // selects ignored files that are left out
 }
 
-// In returns the checkout of the revision in a working tree, without the ignored files that omit accepts. If work is
-// nil, there are none.
-func (t *Tree) In(work *WorkTree, omit func(name string) bool) *Checkout {
+// AsCheckout returns the view of t plus the files that git ignores in work, except those for which omit returns true.
+// If work is nil, no files are added.
+func (t *Tree) AsCheckout(work *WorkTree, omit func(name string) bool) *Checkout {
 	return &Checkout{tree: t, work: work, omit: omit}
 }
 
@@ -39,14 +39,14 @@ func (c *Checkout) Open(name string) (fs.File, error) { return c.viewOf(name).Op
 // `by-*` of a new axis with the backup of an editor.
 func (c *Checkout) ReadDir(name string) ([]fs.DirEntry, error) {
 	entries, err := c.tree.ReadDir(name)
-	if c.work == nil || err != nil && !c.stays(name) {
+	if c.work == nil || err != nil && !c.comesFromDisk(name) {
 		return entries, err
 	}
 	onDisk, _ := view.Disk{}.ReadDir(name) // it may be gone
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, e := range onDisk {
-		if file := filepath.Join(name, e.Name()); c.lacks(file) && !c.omit(file) && c.work.Ignores(file) {
+		if file := filepath.Join(name, e.Name()); c.revisionLacks(file) && !c.omit(file) && c.work.Ignores(file) {
 			entries = append(entries, e)
 		}
 	}
@@ -54,10 +54,11 @@ func (c *Checkout) ReadDir(name string) ([]fs.DirEntry, error) {
 	return entries, nil
 }
 
-// Keeps is [WorkTree.Keeps] for the checkout.
+// Keeps is the counterpart of [WorkTree.Keeps] for the checkout. It returns mode unchanged, and false unless the
+// revision itself has the file name and the links that lead to it.
 func (c *Checkout) Keeps(name string, mode fs.FileMode) (fs.FileMode, bool) {
 	lacksName := func(name string) bool {
-		return c.lacks(filepath.Join(view.WithoutLinks(c, filepath.Dir(name)), filepath.Base(name)))
+		return c.revisionLacks(filepath.Join(view.WithoutLinks(c, filepath.Dir(name)), filepath.Base(name)))
 	}
 	if mode&fs.ModeSymlink != 0 {
 		return mode, !lacksName(name)
@@ -68,19 +69,21 @@ func (c *Checkout) Keeps(name string, mode fs.FileMode) (fs.FileMode, bool) {
 			return mode, false
 		}
 	}
-	return mode, c.tree.Covers(target) && !c.lacks(target)
+	return mode, c.tree.Covers(target) && !c.revisionLacks(target)
 }
 
+// viewOf returns the view that serves name: the disk for an ignored file, and otherwise the revision.
 func (c *Checkout) viewOf(name string) view.View {
-	if c.stays(name) {
+	if c.comesFromDisk(name) {
 		return view.Disk{}
 	}
 	return c.tree
 }
 
-// stays reports whether a file is there only because git ignores it, or a file in it.
-func (c *Checkout) stays(name string) bool {
-	if c.work == nil || !c.lacks(name) || c.omit(name) {
+// comesFromDisk reports whether name is missing from the revision but part of the checkout, because it exists on disk
+// and git ignores it or a file below it.
+func (c *Checkout) comesFromDisk(name string) bool {
+	if c.work == nil || !c.revisionLacks(name) || c.omit(name) {
 		return false
 	}
 	if _, err := (view.Disk{}).Lstat(name); err != nil {
@@ -88,10 +91,10 @@ func (c *Checkout) stays(name string) bool {
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	return c.work.Ignores(name) || c.work.ignoresIn(name)
+	return c.work.Ignores(name) || c.work.ignoresFileBelow(name)
 }
 
-func (c *Checkout) lacks(name string) bool {
+func (c *Checkout) revisionLacks(name string) bool {
 	_, err := c.tree.Lstat(name)
 	return errors.Is(err, fs.ErrNotExist)
 }

@@ -19,7 +19,7 @@ var ErrNoGit = errors.New("git is not installed")
 // ErrNoRepository says that a directory is not in a git repository.
 var ErrNoRepository = errors.New("not in a git repository")
 
-// UnknownError is a revision that means no commit.
+// UnknownError reports a revision that does not name a commit.
 type UnknownError struct {
 	Revision string
 	// Names are the branches and tags that there are.
@@ -37,7 +37,8 @@ func (e *UnknownError) Error() string { return "there is no commit `" + e.Revisi
 type GitError struct {
 	// Command is what git was asked to do, such as `cat-file`.
 	Command string
-	// Message is what git said, or how it ended.
+	// Message is the error output of git or, if that is empty, the text of the underlying error, such as an exit
+	// status.
 	Message string
 }
 
@@ -46,73 +47,74 @@ func (e *GitError) Error() string { return "git " + e.Command + ": " + e.Message
 
 // git calls the git program.
 type git struct {
-	dir string   // where it runs
-	env []string // which repository it works on, as variables
+	dir string   // the working directory of the process
+	env []string // extra environment, such as GIT_DIR; addModule expects that one first
 }
 
-// ofRepository are the variables that say which repository git works on. Those of a hook count only when [Find] says
-// so.
-var ofRepository = []string{
+// repositoryEnvVars are the environment variables that select the repository that git works on. Inherited values, as in
+// a git hook, are removed for each call; only [Find] may fall back to them.
+var repositoryEnvVars = []string{
 	"GIT_DIR", "GIT_WORK_TREE", "GIT_COMMON_DIR", "GIT_INDEX_FILE", "GIT_PREFIX", "GIT_NAMESPACE",
 }
 
-// careful switches off what git could do for an index of the user: run hooks, watch files, write a part of the index
-// into the repository, and leave out files as in a sparse checkout. It also makes git ignore bare repositories inside a
-// repository, because their settings can run programs.
-var careful = []string{
+// safetyOptions are passed to every call of git. They disable what the user's configuration could enable for an index:
+// hooks, the file system monitor, a split index, which writes into the repository, and sparse checkout. They also make
+// git ignore bare repositories inside a repository, because their settings can run programs.
+var safetyOptions = []string{
 	"-c", "core.hooksPath=/dev/null", "-c", "core.fsmonitor=false", "-c", "safe.bareRepository=explicit",
 	"-c", "core.splitIndex=false", "-c", "core.sparseCheckout=false",
 }
 
-// patience is how long git may take to end after an interrupt.
-const patience = 2 * time.Second
+// interruptTimeout is how long git may take to end after an interrupt.
+const interruptTimeout = 2 * time.Second
 
 // run calls git and returns what it prints.
 func (g git) run(ctx context.Context, command string, args ...string) (string, error) {
-	var out, said strings.Builder
+	var out, stderr strings.Builder
 	cmd := g.command(ctx, append([]string{command}, args...)...)
-	cmd.Stdout, cmd.Stderr = &out, &said
+	cmd.Stdout, cmd.Stderr = &out, &stderr
 	if err := cmd.Run(); err != nil {
-		return "", failure(ctx, command, said.String(), err)
+		return "", classifyError(ctx, command, stderr.String(), err)
 	}
 	return out.String(), nil
 }
 
 // command prepares a call of git.
 func (g git) command(ctx context.Context, args ...string) *exec.Cmd {
-	cmd := exec.CommandContext(ctx, "git", slices.Concat(careful, args)...)
+	cmd := exec.CommandContext(ctx, "git", slices.Concat(safetyOptions, args)...)
 	cmd.Dir = g.dir
 	cmd.Env = append(slices.DeleteFunc(os.Environ(), func(entry string) bool {
 		name, _, _ := strings.Cut(entry, "=")
-		return slices.Contains(ofRepository, name)
+		return slices.Contains(repositoryEnvVars, name)
 	}),
-		"LC_ALL=C",                // messages are recognized
-		"GIT_TERMINAL_PROMPT=0",   // nobody answers
-		"GIT_OPTIONAL_LOCKS=0",    // what is only looked at is not locked
-		"GIT_LITERAL_PATHSPECS=1", // a name is no pattern
+		"LC_ALL=C",                // classifyError matches English messages
+		"GIT_TERMINAL_PROMPT=0",   // never prompt for credentials
+		"GIT_OPTIONAL_LOCKS=0",    // read-only commands must not lock the index
+		"GIT_LITERAL_PATHSPECS=1", // paths are not globs
 	)
 	cmd.Env = append(cmd.Env, g.env...)
 	// Git removes its temporary files when it is interrupted, not when it is killed.
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
-	cmd.WaitDelay = patience
+	cmd.WaitDelay = interruptTimeout
 	return cmd
 }
 
-// failure returns the error about a call of git that failed. said is its error output.
-func failure(ctx context.Context, command, said string, err error) error {
+// classifyError converts err, the failure of the git subcommand command, to the error of ctx, [ErrNoGit],
+// [ErrNoRepository] or a *[GitError].
+func classifyError(ctx context.Context, command, stderr string, err error) error {
 	switch {
 	case ctx.Err() != nil:
 		return fmt.Errorf("git: %w", ctx.Err())
 	case errors.Is(err, exec.ErrNotFound) || errors.Is(err, exec.ErrDot):
 		return ErrNoGit
-	case strings.Contains(said, "not a git repository"), strings.Contains(said, "cannot use bare repository"):
+	case strings.Contains(stderr, "not a git repository"), strings.Contains(stderr, "cannot use bare repository"):
 		return ErrNoRepository
 	}
-	return &GitError{Command: command, Message: cmp.Or(strings.TrimSpace(said), err.Error())}
+	return &GitError{Command: command, Message: cmp.Or(strings.TrimSpace(stderr), err.Error())}
 }
 
-// settings returns a function that reads the configuration of the repository, once.
-func (g git) settings(ctx context.Context) func() map[string]string {
+// lazySettings returns a function that reads the configuration of the repository, once.
+func (g git) lazySettings(ctx context.Context) func() map[string]string {
 	return sync.OnceValue(func() map[string]string {
 		list, _ := g.run(ctx, "config", "-z", "--list") // the next call of git reports what is wrong
 		all := map[string]string{}

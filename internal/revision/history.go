@@ -8,35 +8,37 @@ import (
 	"strings"
 )
 
-// Heads returns the commits that the working tree comes from: HEAD, and during a merge the other one.
+// Heads returns the hash of HEAD and, during a merge, that of MERGE_HEAD. It returns none if there is no commit or git
+// fails.
 func (r *Repository) Heads(ctx context.Context) []string {
 	heads, _ := r.git.run(ctx, "rev-list", "--no-walk=unsorted", "--ignore-missing", "HEAD", "MERGE_HEAD", "--")
-	return r.known(heads)
+	return r.parseCommits(heads)
 }
 
-// LastChange returns the latest commit up to one that changed some files, followed by its parents. It returns nothing
-// if there is none. The globs start at the directory of [Find].
+// LastChange returns the latest commit, among commit and its ancestors, that changed a file matching globs, followed by
+// its parents. It returns nil if there is none. The globs are relative to the directory that was passed to [Find].
 func (r *Repository) LastChange(ctx context.Context, commit string, globs []string) []string {
-	return append(r.Changes(ctx, commit, globs, 1), nil)[0]
+	return append(r.LastChanges(ctx, commit, globs, 1), nil)[0]
 }
 
-// Changes is [Repository.LastChange] for a commit, then for the parent of that change, and so on up to a merge.
-func (r *Repository) Changes(ctx context.Context, commit string, globs []string, most int) (changes [][]string) {
-	args := append(make([]string, 0, 4+len(globs)), "--max-count="+strconv.Itoa(most), "--format=%P", commit, "--")
+// LastChanges returns up to limit results of [Repository.LastChange], newest first: for commit, then for the parent of
+// that change, and so on. It stops after a merge or a root commit.
+func (r *Repository) LastChanges(ctx context.Context, commit string, globs []string, limit int) (changes [][]string) {
+	args := append(make([]string, 0, 4+len(globs)), "--max-count="+strconv.Itoa(limit), "--format=%P", commit, "--")
 	for _, glob := range globs {
 		args = append(args, "./"+glob)
 	}
 	g := git{filepath.Join(r.git.dir, r.Prefix), append([]string{"GIT_LITERAL_PATHSPECS=0"}, r.git.env...)}
 	found, _ := g.run(ctx, "rev-list", args...) // a failure ends the history
 	for _, text := range strings.Split(found, "commit ")[1:] {
-		if changes = append(changes, r.known(text)); len(changes[len(changes)-1]) != 2 {
+		if changes = append(changes, r.parseCommits(text)); len(changes[len(changes)-1]) != 2 {
 			break
 		}
 	}
 	return changes
 }
 
-// Summary says what a commit is.
+// Summary describes a commit.
 type Summary struct {
 	// Short is its abbreviated name, and Subject the first line of its message.
 	Short, Subject string
@@ -65,20 +67,22 @@ func (r *Repository) IsShallow(ctx context.Context) bool {
 	return strings.TrimSpace(answer) == "true"
 }
 
-// known returns the commits in an answer of git, and spares [Repository.Commit] from asking for them.
-func (r *Repository) known(answer string) []string {
-	commits := strings.Fields(answer)
+// parseCommits splits output of git into commit hashes, and caches them so that [Repository.Resolve] need not run git
+// for them.
+func (r *Repository) parseCommits(output string) []string {
+	commits := strings.Fields(output)
 	for _, commit := range commits {
 		r.commits[commit] = commit
 	}
 	return commits
 }
 
-// gitDirOf returns where git keeps what belongs to the working tree around a directory, or false.
+// gitDirOf returns the git directory of the working tree that contains dir, following a `.git` file as in a linked
+// worktree or a submodule. It returns false if there is none.
 func gitDirOf(dir string) (string, bool) {
 	for ; ; dir = filepath.Dir(dir) {
 		gitDir := filepath.Join(dir, ".git")
-		if target, ok := strings.CutPrefix(strings.TrimSpace(string(textFile(gitDir))), "gitdir: "); ok {
+		if target, ok := strings.CutPrefix(strings.TrimSpace(string(readSmallFile(gitDir))), "gitdir: "); ok {
 			if gitDir = target; !filepath.IsAbs(target) {
 				gitDir = filepath.Join(dir, target)
 			}
@@ -89,14 +93,14 @@ func gitDirOf(dir string) (string, bool) {
 	}
 }
 
-// Operation returns what git is in the middle of: `rebase`, `merge`, `revert` or `cherry-pick`, else "". It does not
-// run git. dir is absolute, without links.
-func Operation(dir string) string {
+// PendingOperation returns the operation that git has not finished in the working tree that contains dir: `rebase`,
+// `merge`, `revert`, `cherry-pick`, or "". It does not run git. dir is absolute, without links.
+func PendingOperation(dir string) string {
 	gitDir, ok := gitDirOf(dir)
 	if !ok {
 		return ""
 	}
-	// REBASE_HEAD is no sign, because git can leave it behind.
+	// REBASE_HEAD is not checked, because git can leave it behind.
 	for _, sign := range []struct{ file, operation string }{
 		{"rebase-merge", "rebase"}, {"rebase-apply", "rebase"}, {"MERGE_HEAD", "merge"}, {"SQUASH_MSG", "merge"},
 		{"REVERT_HEAD", "revert"}, {"CHERRY_PICK_HEAD", "cherry-pick"},
@@ -108,19 +112,19 @@ func Operation(dir string) string {
 	return ""
 }
 
-// Stamp returns a text that changes whenever HEAD moves, also away and back, and when a merge begins. It returns
+// HeadStamp returns a text that changes whenever HEAD moves, also away and back, and when a merge begins. It returns
 // false outside of a repository, and does not run git. dir is absolute, without links.
-func Stamp(dir string) (string, bool) {
+func HeadStamp(dir string) (string, bool) {
 	gitDir, ok := gitDirOf(dir)
 	if !ok {
 		return "", false
 	}
-	read := func(name string) string { return strings.TrimSpace(string(textFile(filepath.Join(gitDir, name)))) }
+	read := func(name string) string { return strings.TrimSpace(string(readSmallFile(filepath.Join(gitDir, name)))) }
 	if log := read("logs/HEAD"); log != "" {
-		return lastMove(log) + read("MERGE_HEAD"), true
+		return lastReflogEntry(log) + read("MERGE_HEAD"), true
 	}
 	parts := []string{read("HEAD"), read("MERGE_HEAD")}
-	// Without a reflog in a file, the times of the refs tell.
+	// Without a reflog file, use the modification times of the refs.
 	branch := filepath.Join(read("commondir"), strings.TrimPrefix(parts[0], "ref: "))
 	for _, name := range []string{"HEAD", branch, "reftable/tables.list"} {
 		if info, err := os.Stat(filepath.Join(gitDir, name)); err == nil {
@@ -130,9 +134,9 @@ func Stamp(dir string) (string, bool) {
 	return strings.Join(parts, " "), true
 }
 
-// lastMove returns the last line of a reflog with its place. One switch to a branch at the same commit, as by
-// `git switch -c`, is no move.
-func lastMove(log string) string {
+// lastReflogEntry returns the byte offset and the text of the last line of the reflog log. It skips one final checkout
+// that stayed at the same commit, as by `git switch -c`.
+func lastReflogEntry(log string) string {
 	start := strings.LastIndexByte(log, '\n') + 1
 	from, rest, _ := strings.Cut(log[start:], " ")
 	if start > 0 && strings.HasPrefix(rest, from) && strings.Contains(rest, "\tcheckout: ") {

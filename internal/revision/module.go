@@ -16,27 +16,28 @@ import (
 
 // module is a commit of one repository in a [Tree]: the top one, or a submodule.
 //
-// git converts a file by the .gitattributes in its working tree, and those of the revision must count. So it gets a
-// temporary working tree, into which each .gitattributes is written when its directory is first listed.
+// git converts a file according to the .gitattributes in its working tree, but those of the revision must apply. So git
+// runs in a temporary working tree, into which each .gitattributes is written when its directory is first listed.
 type module struct {
-	user   git // works on the user's working tree
-	git    git // works on the temporary one
-	commit string
-	// newAttributes is true if a .gitattributes differs in the working tree. Other line ends are then a real change.
-	newAttributes bool
-	noLinks       bool   // a checkout writes each link as a file that has its target
-	files         *batch // reads directories, and files as a checkout would write them
-	raw           *batch // reads links and .gitattributes, which no filter may change; most workspaces never start it
+	userGit git // works on the user's working tree
+	tempGit git // works on the temporary working tree
+	commit  string
+	// attributesDiffer is true if the .gitattributes of a listed directory differs between the commit and the working
+	// tree. Different line ends are then a real change.
+	attributesDiffer bool
+	noLinks          bool   // core.symlinks is off: a link is a plain file that contains its target
+	filtered         *batch // reads directories, and files as a checkout would write them
+	raw              *batch // reads links and .gitattributes, which no filter may change; most workspaces never start it
 }
 
 // entry is a file, a link, a directory or a submodule of a commit.
 type entry struct {
 	module       *module
-	name         string // from the top of the module
+	name         string // the path from the top of the module
 	mode, object string
 
-	below   map[string]*entry // of a directory, once it is listed
-	content *io.SectionReader // of a file or a link, once it is read
+	children map[string]*entry // of a directory, once it is listed
+	content  *io.SectionReader // of a file or a link, once it is read
 }
 
 // The modes of git's entries, besides that of plain files.
@@ -47,6 +48,7 @@ const (
 	modeSubmodule  = "160000"
 )
 
+// fileMode returns the mode that e would have in a checkout.
 func (e *entry) fileMode() fs.FileMode {
 	switch e.mode {
 	case modeDirectory, modeSubmodule:
@@ -61,10 +63,11 @@ func (e *entry) fileMode() fs.FileMode {
 	return 0o644
 }
 
-// addModule returns the top directory of a commit. settings are the configuration of its repository.
+// addModule adds a module for commit to t, and returns the entry of its top directory. user runs git in the user's
+// working tree of that repository, and settings are its configuration.
 func (t *Tree) addModule(user git, settings map[string]string, commit string) (*entry, error) {
 	work := filepath.Join(t.temp, strconv.Itoa(len(t.modules)))
-	m := &module{user: user, commit: commit, git: git{work, []string{
+	m := &module{userGit: user, commit: commit, tempGit: git{work, []string{
 		user.env[0], "GIT_WORK_TREE=" + work, "GIT_INDEX_FILE=" + work + ".index", "TAILOR_WORK_TREE=" + user.dir,
 	}}}
 	m.noLinks = isOff(settings["core.symlinks"])
@@ -79,15 +82,17 @@ func (t *Tree) addModule(user git, settings map[string]string, commit string) (*
 			options = append(options, "-c", key+`=cd "$TAILOR_WORK_TREE" 2>/dev/null; GIT_WORK_TREE=$PWD; `+command)
 		}
 	}
-	m.files = m.git.batch(t.ctx, append(options, "cat-file", "--batch", "--filters")...)
-	m.raw = m.git.batch(t.ctx, "cat-file", "--batch")
+	m.filtered = m.tempGit.newBatch(t.ctx, append(options, "cat-file", "--batch", "--filters")...)
+	m.raw = m.tempGit.newBatch(t.ctx, "cat-file", "--batch")
 	t.modules = append(t.modules, m)
 	return &entry{module: m, name: ".", mode: modeDirectory, object: commit + "^{tree}"}, os.Mkdir(work, 0o700)
 }
 
-// list returns the entries of a directory. For each, its object has the mode, a space, the name, a NUL and a hash.
+// list reads the git tree object of dir and returns its entries by name. In that object, an entry is the mode, a space,
+// the name, a NUL and a binary hash. list also writes the .gitattributes of dir to the temporary working tree, and
+// updates attributesDiffer.
 func (m *module) list(dir *entry) (map[string]*entry, error) {
-	text, err := m.files.read(dir.object)
+	text, err := m.filtered.read(dir.object)
 	entries, hashSize := map[string]*entry{}, hex.DecodedLen(len(m.commit))
 	for err == nil && text != "" {
 		head, rest, _ := strings.Cut(text, "\x00")
@@ -102,17 +107,18 @@ func (m *module) list(dir *entry) (map[string]*entry, error) {
 	if e := entries[attributes]; e != nil && e.fileMode().IsRegular() {
 		err = m.writeAttributes(e)
 	}
-	m.newAttributes = m.newAttributes || !sameLines(
-		textFile(filepath.Join(m.git.dir, dir.name, attributes)), textFile(filepath.Join(m.user.dir, dir.name, attributes)))
+	m.attributesDiffer = m.attributesDiffer || !equalIgnoringCR(
+		readSmallFile(filepath.Join(m.tempGit.dir, dir.name, attributes)), readSmallFile(filepath.Join(m.userGit.dir, dir.name, attributes)))
 	return entries, err
 }
 
+// writeAttributes copies e, a .gitattributes file, to the temporary working tree.
 func (m *module) writeAttributes(e *entry) error {
 	text, err := m.raw.read(e.object)
 	if err != nil {
 		return err
 	}
-	name := filepath.Join(m.git.dir, e.name)
+	name := filepath.Join(m.tempGit.dir, e.name)
 	if err := os.MkdirAll(filepath.Dir(name), 0o700); err != nil {
 		return err
 	}
@@ -124,39 +130,41 @@ func (m *module) copy(to io.Writer, e *entry) error {
 	if e.mode == modeLink {
 		return m.raw.copy(to, e.object)
 	}
-	return m.files.copy(to, e.object+" "+unsayable.ReplaceAllString(e.name, "?"))
+	return m.filtered.copy(to, e.object+" "+unsafeInRequest.ReplaceAllString(e.name, "?"))
 }
 
-// unsayable matches the characters of a path that git would drop from a request, or take for its end.
-var unsayable = regexp.MustCompile(`^[ \t]|\n|\r$`)
+// unsafeInRequest matches the characters of a path that `git cat-file --batch` would drop from a request, or treat as
+// its end.
+var unsafeInRequest = regexp.MustCompile(`^[ \t]|\n|\r$`)
 
-// keepLineEnds does what [Tree.KeepLineEnds] says, for a file that was read.
+// keepLineEnds implements [Tree.KeepLineEnds]. It replaces the fetched content of e by that of the file on disk, if the
+// two differ only in line ends and git hashes the file to the same object.
 func (m *module) keepLineEnds(ctx context.Context, e *entry) {
-	name := filepath.Join(m.user.dir, e.name)
-	if info, err := os.Lstat(name); err != nil || info.Size() == e.content.Size() || m.newAttributes {
+	name := filepath.Join(m.userGit.dir, e.name)
+	if info, err := os.Lstat(name); err != nil || info.Size() == e.content.Size() || m.attributesDiffer {
 		return
 	}
-	there := textFile(name)
-	if then, _ := io.ReadAll(io.NewSectionReader(e.content, 0, largestText)); there == nil || !sameLines(then, there) {
+	onDisk := readSmallFile(name)
+	if committed, _ := io.ReadAll(io.NewSectionReader(e.content, 0, maxTextSize)); onDisk == nil || !equalIgnoringCR(committed, onDisk) {
 		return
 	}
-	if object, _ := m.user.run(ctx, "hash-object", "--", e.name); strings.TrimSpace(object) == e.object {
-		e.content = io.NewSectionReader(bytes.NewReader(there), 0, int64(len(there)))
+	if object, _ := m.userGit.run(ctx, "hash-object", "--", e.name); strings.TrimSpace(object) == e.object {
+		e.content = io.NewSectionReader(bytes.NewReader(onDisk), 0, int64(len(onDisk)))
 	}
 }
 
-// largestText is the size in bytes up to which line ends are compared.
-const largestText = 16 << 20
+// maxTextSize is the size in bytes up to which readSmallFile reads a file, and so up to which line ends are compared.
+const maxTextSize = 16 << 20
 
-// textFile returns the content of a regular file that is not too large, or nil.
-func textFile(name string) []byte {
-	if info, err := os.Lstat(name); err != nil || !info.Mode().IsRegular() || info.Size() > largestText {
+// readSmallFile returns the content of a regular file that is not too large, or nil.
+func readSmallFile(name string) []byte {
+	if info, err := os.Lstat(name); err != nil || !info.Mode().IsRegular() || info.Size() > maxTextSize {
 		return nil
 	}
 	text, _ := os.ReadFile(name)
 	return text
 }
 
-func sameLines(a, b []byte) bool {
+func equalIgnoringCR(a, b []byte) bool {
 	return bytes.Equal(bytes.ReplaceAll(a, []byte("\r"), nil), bytes.ReplaceAll(b, []byte("\r"), nil))
 }

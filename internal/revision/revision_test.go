@@ -193,7 +193,7 @@ func TestCommit(t *testing.T) {
 	head := r.git("rev-parse", "HEAD")
 	repo := r.find(".")
 	for _, rev := range []string{"HEAD", "main", "v1", "topic/x", head, head[:10], ":/change", "HEAD@{0}", "main~0"} {
-		if got, err := repo.Commit(t.Context(), rev); got != head || err != nil {
+		if got, err := repo.Resolve(t.Context(), rev); got != head || err != nil {
 			t.Errorf("%s is %q, %v", rev, got, err)
 		}
 	}
@@ -201,7 +201,7 @@ func TestCommit(t *testing.T) {
 		"", "-x", "--all", "mian", "HEAD~1", "HEAD:a", "HEAD^{tree}", "main..HEAD", "x y", "a",
 		strings.Repeat("0", 40), "$(touch hacked)", "main; touch hacked",
 	} {
-		_, err := repo.Commit(t.Context(), rev)
+		_, err := repo.Resolve(t.Context(), rev)
 		unknown, ok := errors.AsType[*revision.UnknownError](err)
 		switch {
 		case !ok || unknown.Revision != rev || err.Error() != "there is no commit `"+rev+"`":
@@ -226,7 +226,7 @@ func TestParting(t *testing.T) {
 	r.commit("-- b --\n3\n")
 	repo := r.find(".")
 	for _, rev := range []string{"main...topic", "topic...main", "main...", "...two"} {
-		if got, err := repo.Commit(t.Context(), rev); got != base || err != nil {
+		if got, err := repo.Resolve(t.Context(), rev); got != base || err != nil {
 			t.Errorf("%s is %q, %v", rev, got, err)
 		}
 	}
@@ -234,13 +234,13 @@ func TestParting(t *testing.T) {
 	r.git("commit", "--quiet", "--message=other")
 	repo = r.find(".")
 	for rev, want := range map[string]string{"main...": "main...", "main...nope": "nope", "nope...": "nope"} {
-		_, err := repo.Commit(t.Context(), rev)
+		_, err := repo.Resolve(t.Context(), rev)
 		if e, ok := errors.AsType[*revision.UnknownError](err); !ok || e.Revision != want {
 			t.Errorf("%s gives %v", rev, err)
 		}
 	}
 	for name, want := range map[string]bool{"a": true, "b": true, "c": false, "../a": false} {
-		if got := repo.Had(t.Context(), name); got != want {
+		if got := repo.InHistory(t.Context(), name); got != want {
 			t.Errorf("Had(%s) = %t", name, got)
 		}
 	}
@@ -251,13 +251,13 @@ func TestUnknown(t *testing.T) {
 	r.commit("-- a --\n2\n")
 	shallow := &repository{t, filepath.Join(t.TempDir(), "clone")}
 	r.git("clone", "--quiet", "--depth=1", "file://"+r.dir, shallow.dir)
-	_, err := shallow.find(".").Commit(t.Context(), "HEAD~1")
+	_, err := shallow.find(".").Resolve(t.Context(), "HEAD~1")
 	if e, ok := errors.AsType[*revision.UnknownError](err); !ok || !e.Shallow || e.Empty {
 		t.Errorf("in a shallow clone: %+v", err)
 	}
 	empty := &repository{t, t.TempDir()}
 	empty.git("init", "--quiet")
-	_, err = empty.find(".").Commit(t.Context(), "HEAD")
+	_, err = empty.find(".").Resolve(t.Context(), "HEAD")
 	if e, ok := errors.AsType[*revision.UnknownError](err); !ok || !e.Empty || e.Shallow {
 		t.Errorf("in an empty repository: %+v", err)
 	}

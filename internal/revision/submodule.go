@@ -10,11 +10,12 @@ import (
 	"tailor/internal/view"
 )
 
-// listSubmodule lists the commit of a submodule, if the clone has it. It fetches nothing.
+// listSubmodule returns the top-level entries of the submodule e. It never fetches: if the clone lacks the commit, the
+// submodule is empty, and is added to t.Unavailable unless it is uninitialized and unchanged.
 func (t *Tree) listSubmodule(e *entry) (map[string]*entry, error) {
 	parent, cloned := e.module, false
-	work := filepath.Join(parent.user.dir, e.name)
-	for _, gitDir := range append([]string{filepath.Join(work, ".git")}, parent.storesOf(t.ctx, e.name)...) {
+	work := filepath.Join(parent.userGit.dir, e.name)
+	for _, gitDir := range append([]string{filepath.Join(work, ".git")}, parent.submoduleGitDirs(t.ctx, e.name)...) {
 		probe := git{t.temp, []string{"GIT_DIR=" + gitDir, "GIT_WORK_TREE=" + t.temp}}
 		if _, err := probe.run(t.ctx, "rev-parse", "--git-dir"); err != nil {
 			continue
@@ -24,29 +25,30 @@ func (t *Tree) listSubmodule(e *entry) (map[string]*entry, error) {
 			continue
 		}
 		user := git{work, []string{probe.env[0], "GIT_WORK_TREE=" + work}}
-		top, err := t.addModule(user, probe.settings(t.ctx)(), e.object)
+		top, err := t.addModule(user, probe.lazySettings(t.ctx)(), e.object)
 		if err != nil {
 			return nil, err
 		}
 		return top.module.list(top)
 	}
 	// A submodule that was never cloned and is still at this commit is as empty as in the working tree.
-	now, _ := parent.user.run(t.ctx, "ls-files", "--stage", "--", e.name)
-	if cloned || !strings.Contains(now, e.object) {
+	staged, _ := parent.userGit.run(t.ctx, "ls-files", "--stage", "--", e.name)
+	if cloned || !strings.Contains(staged, e.object) {
 		t.Unavailable = append(t.Unavailable, relpath.Local(t.dir, work))
 	}
 	return map[string]*entry{}, t.ctx.Err()
 }
 
-// storesOf returns where git may keep the repository of a submodule, also after it was moved or removed.
-func (m *module) storesOf(ctx context.Context, name string) []string {
-	settings, _ := m.git.run(ctx, "config", "-z", "--blob", m.commit+":.gitmodules", "--list") // it may be missing
+// submoduleGitDirs returns the directory below `.git/modules` in which git may keep the submodule at the path name,
+// even after it was moved or removed. It returns nil if the .gitmodules of the commit does not list name.
+func (m *module) submoduleGitDirs(ctx context.Context, name string) []string {
+	settings, _ := m.tempGit.run(ctx, "config", "-z", "--blob", m.commit+":.gitmodules", "--list") // it may be missing
 	for setting := range strings.SplitSeq(settings, "\x00") {
 		id, ok := strings.CutSuffix(strings.TrimPrefix(setting, "submodule."), ".path\n"+name)
 		if !ok || !filepath.IsLocal(id) {
 			continue
 		}
-		if dir, err := m.git.run(ctx, "rev-parse", "--git-path", "modules/"+id); err == nil {
+		if dir, err := m.tempGit.run(ctx, "rev-parse", "--git-path", "modules/"+id); err == nil {
 			return []string{strings.TrimSuffix(dir, "\n")}
 		}
 	}
@@ -62,7 +64,7 @@ func IsSubmodule(v view.View, dir string) bool {
 		if info, err := v.Lstat(name); err != nil || !info.Mode().IsRegular() || info.Size() > largeFile {
 			continue
 		}
-		text, _ := fs.ReadFile(v, name) // then it lists nothing
+		text, _ := fs.ReadFile(v, name) // an unreadable file lists no submodule
 		for line := range strings.Lines(string(text)) {
 			key, value, _ := strings.Cut(line, "=")
 			if strings.TrimSpace(key) == "path" && filepath.Join(top, strings.Trim(strings.TrimSpace(value), `"`)) == dir {

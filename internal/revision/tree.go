@@ -22,28 +22,28 @@ import (
 // Tree is the [view.View] in which a revision takes the place of the working tree. It asks git for a directory or a
 // file when that is first needed, so filters run, and a partial clone fetches, only for what is read.
 type Tree struct {
-	// Unavailable are the submodules that were looked into and are empty, because the clone lacks their commit. They
-	// are paths from the top.
+	// Unavailable lists the submodules that were read but appear empty, because the clone lacks their commit. The paths
+	// are relative to the top of the working tree.
 	Unavailable []string
-	// KeepLineEnds gives a file the line ends that it has in the working tree, if git takes it for unchanged there. A
+	// KeepLineEnds gives a file the line ends that it has in the working tree, if git considers it unchanged there. A
 	// checkout would not touch such a file.
 	KeepLineEnds bool
 
 	ctx  context.Context
 	dir  string // the top of the working tree
-	temp string
+	temp string // holds the spool and the temporary working trees
 
 	mu      sync.Mutex
 	top     *entry
 	modules []*module
-	spool   *os.File // has the contents that were read, which may not fit into memory
-	buffer  *bufio.Writer
+	spool   *os.File      // caches the contents that were read, which may not fit into memory
+	buffer  *bufio.Writer // writes to spool
 	err     error
 }
 
 // Open returns the view of a revision. Close it after use.
 func (r *Repository) Open(ctx context.Context, revision string) (*Tree, error) {
-	commit, err := r.Commit(ctx, revision)
+	commit, err := r.Resolve(ctx, revision)
 	if err != nil {
 		return nil, err
 	}
@@ -63,10 +63,10 @@ func (r *Repository) Open(ctx context.Context, revision string) (*Tree, error) {
 	return t, nil
 }
 
-// Close ends git and removes the temporary files. What cannot be removed stays.
+// Close stops the git processes and deletes the temporary files, ignoring errors.
 func (t *Tree) Close() {
 	for _, m := range t.modules {
-		m.files.close()
+		m.filtered.close()
 		m.raw.close()
 	}
 	_ = t.spool.Close()
@@ -76,13 +76,14 @@ func (t *Tree) Close() {
 // Err returns the first failure of git or of the temporary directory. After one, nothing more can be read.
 func (t *Tree) Err() error { return t.err }
 
-// Covers reports whether the revision decides about a path. All others are those of the disk.
+// Covers reports whether the absolute path name is served from the revision: it is in the working tree and not in its
+// `.git`. All other paths are served from the disk.
 func (t *Tree) Covers(name string) bool {
 	below := relpath.Local(t.dir, name)
 	return below != "" && !strings.HasPrefix(below+"/", ".git/")
 }
 
-// FromTop turns an absolute path into one like [Repository.Prefix].
+// FromTop returns the absolute path name relative to the top of the working tree, in the form of [Repository.Prefix].
 func (t *Tree) FromTop(name string) string { return path.Join("/", relpath.Local(t.dir, name))[1:] }
 
 // Lstat implements [view.View].
@@ -147,6 +148,7 @@ func (t *Tree) Open(name string) (fs.File, error) {
 	return t.info(name, e).Open(content), nil
 }
 
+// info returns the file info of e, whose path is name. Asking for its size fetches the content.
 func (t *Tree) info(name string, e *entry) view.Info {
 	return view.Info{Path: name, Bits: e.fileMode(), Length: func() int64 {
 		content, _ := t.content(e) // Err has the failure
@@ -171,18 +173,19 @@ func (t *Tree) list(e *entry) (map[string]*entry, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	switch {
-	case e.below != nil || t.err != nil:
+	case e.children != nil || t.err != nil:
 	case e.mode == modeDirectory:
-		e.below, t.err = e.module.list(e)
+		e.children, t.err = e.module.list(e)
 	case e.mode == modeSubmodule:
-		e.below, t.err = t.listSubmodule(e)
+		e.children, t.err = t.listSubmodule(e)
 	default:
 		return nil, syscall.ENOTDIR
 	}
-	return e.below, t.err
+	return e.children, t.err
 }
 
-// content returns a new reader of an entry. It is empty for a directory, and after an error.
+// content returns a new reader of the content of e, which it fetches on first use. The reader is empty for a directory,
+// and after an error.
 func (t *Tree) content(e *entry) (*io.SectionReader, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()

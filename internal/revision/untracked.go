@@ -8,8 +8,8 @@ import (
 	"strings"
 )
 
-// IgnoredBelow returns the files and the topmost directories below a directory that git ignores, by their paths from
-// it. There are none without git, outside of a repository, and in a directory that is ignored as a whole.
+// IgnoredBelow returns the files and the topmost directories below dir that git ignores, as paths relative to dir. The
+// set is empty if git is not installed, outside of a repository, and if dir itself is ignored.
 func IgnoredBelow(ctx context.Context, dir string) (map[string]bool, error) {
 	g := forCheckIgnore(dir)
 	if prefix, _ := g.run(ctx, "rev-parse", "--show-prefix"); strings.TrimSpace(prefix) != "" {
@@ -29,11 +29,12 @@ func IgnoredBelow(ctx context.Context, dir string) (map[string]bool, error) {
 	return ignored, nil
 }
 
-// IgnoredAmong returns those of some paths from a directory that git ignores. The files need not exist. Where git does
-// not answer, it ignores none.
+// IgnoredAmong returns those of names, which are relative to dir, that git ignores. The files need not exist. If git
+// fails, the names that it has not reported are treated as not ignored.
 func IgnoredAmong(ctx context.Context, dir string, names []string) map[string]bool {
 	cmd := forCheckIgnore(dir).command(ctx, "check-ignore", "--stdin", "-z")
-	cmd.Stdin = strings.NewReader("./" + strings.Join(names, "\x00./")) // a leading colon would be magic
+	// without "./", a leading colon would be pathspec magic
+	cmd.Stdin = strings.NewReader("./" + strings.Join(names, "\x00./"))
 	out, _ := cmd.Output()
 	ignored := map[string]bool{}
 	for name := range strings.FieldsFuncSeq(string(out), func(r rune) bool { return r == 0 }) {
@@ -42,13 +43,13 @@ func IgnoredAmong(ctx context.Context, dir string, names []string) map[string]bo
 	return ignored
 }
 
-// IgnoredFiles is [IgnoredAmong] for files that exist. Unlike that, it goes on after a path in a submodule or behind a
-// symbolic link, which it counts as not ignored.
+// IgnoredFiles is like [IgnoredAmong], for files that exist. Unlike IgnoredAmong, it continues after a path in a
+// submodule or behind a symbolic link, which it treats as not ignored.
 func IgnoredFiles(ctx context.Context, dir string, names []string) map[string]bool {
 	const perCall = 500 // to stay below the limit of a command line
 	ignored := map[string]bool{}
-	for some := range slices.Chunk(names, perCall) {
-		args := append([]string{"-z", "--others", "--ignored", "--exclude-standard", "--"}, some...)
+	for chunk := range slices.Chunk(names, perCall) {
+		args := append([]string{"-z", "--others", "--ignored", "--exclude-standard", "--"}, chunk...)
 		out, err := git{dir: dir}.run(ctx, "ls-files", args...)
 		if err != nil {
 			break
@@ -60,5 +61,5 @@ func IgnoredFiles(ctx context.Context, dir string, names []string) map[string]bo
 	return ignored
 }
 
-// forCheckIgnore returns a git without literal pathspecs, which that command refuses.
+// forCheckIgnore returns a git for dir without literal pathspecs, which `git check-ignore` rejects.
 func forCheckIgnore(dir string) git { return git{dir: dir, env: []string{"GIT_LITERAL_PATHSPECS=0"}} }

@@ -13,25 +13,25 @@ import (
 	"tailor/internal/relpath"
 )
 
-// WorkTree says how git sees the files around a directory. It runs git only when it is asked. Where git does not
-// answer, files are what they are on the disk. It is not safe for concurrent use.
+// WorkTree reports whether git ignores, tracks or omits the files of a working tree and its submodules. It runs git
+// lazily. If git fails, no file is ignored, tracked or omitted. It is not safe for concurrent use.
 type WorkTree struct {
-	top    func() *working // nil outside of a repository
-	open   func(git) *working
-	around map[string]*working // the innermost one, by directory
+	top        func() *repoFiles     // nil outside of a repository
+	openNested func(git) *repoFiles  // opens a submodule or another nested repository
+	byDir      map[string]*repoFiles // cache of repoOf
 }
 
-// working is the working tree of one repository. All paths are absolute.
-type working struct {
-	dir     string
-	outer   *working               // of a submodule
-	ignored func() map[string]bool // files and whole directories; false for the directories above them
-	index   func() map[string]indexed
-	noModes func() bool // the file system has no executable bits
+// repoFiles holds what git knows about the working tree of one repository, loaded lazily. All paths are absolute.
+type repoFiles struct {
+	dir            string                 // the top of the working tree
+	outer          *repoFiles             // the enclosing repository of a submodule, or nil
+	ignored        func() map[string]bool // true for ignored files and directories; false for their parents
+	index          func() map[string]indexEntry
+	ignoresExecBit func() bool // core.fileMode is off: the file system has no executable bits
 }
 
-// indexed is what the index says about a file.
-type indexed struct{ hidden, executable bool }
+// indexEntry is what git's index records about a file. hidden is the skip-worktree bit, which a sparse checkout sets.
+type indexEntry struct{ hidden, executable bool }
 
 // NewWorkTree returns the working tree around a directory.
 func NewWorkTree(ctx context.Context, dir string) *WorkTree {
@@ -44,24 +44,24 @@ func (r *Repository) WorkTree(ctx context.Context) *WorkTree {
 }
 
 func newWorkTree(ctx context.Context, find func() (*Repository, error)) *WorkTree {
-	t := &WorkTree{around: map[string]*working{}}
-	t.open = func(g git) *working { return openWorking(ctx, g, g.settings(ctx)) }
-	t.top = sync.OnceValue(func() *working {
+	t := &WorkTree{byDir: map[string]*repoFiles{}}
+	t.openNested = func(g git) *repoFiles { return newRepoFiles(ctx, g, g.lazySettings(ctx)) }
+	t.top = sync.OnceValue(func() *repoFiles {
 		r, err := find()
 		if err != nil {
 			return nil
 		}
-		return openWorking(ctx, r.git, r.settings)
+		return newRepoFiles(ctx, r.git, r.settings)
 	})
 	return t
 }
 
-func openWorking(ctx context.Context, g git, settings func() map[string]string) *working {
+func newRepoFiles(ctx context.Context, g git, settings func() map[string]string) *repoFiles {
 	list := func(args ...string) iter.Seq[string] {
 		out, _ := g.run(ctx, "ls-files", append(args, "-z")...)
 		return strings.FieldsFuncSeq(out, func(r rune) bool { return r == 0 })
 	}
-	c := &working{dir: g.dir}
+	c := &repoFiles{dir: g.dir}
 	c.ignored = sync.OnceValue(func() map[string]bool {
 		names := map[string]bool{}
 		for name := range list("--others", "--ignored", "--exclude-standard", "--directory") {
@@ -73,33 +73,34 @@ func openWorking(ctx context.Context, g git, settings func() map[string]string) 
 		}
 		return names
 	})
-	c.index = sync.OnceValue(func() map[string]indexed {
-		files := map[string]indexed{}
+	c.index = sync.OnceValue(func() map[string]indexEntry {
+		files := map[string]indexEntry{}
 		for line := range list("-t", "--stage") { // TAG MODE OBJECT STAGE, a tab, and the name
 			about, name, _ := strings.Cut(line, "\t")
-			files[filepath.Join(c.dir, name)] = indexed{strings.HasPrefix(about, "S "), strings.Contains(about, " 100755 ")}
+			files[filepath.Join(c.dir, name)] = indexEntry{strings.HasPrefix(about, "S "), strings.Contains(about, " 100755 ")}
 		}
 		return files
 	})
-	c.noModes = func() bool { return isOff(settings()["core.filemode"]) }
+	c.ignoresExecBit = func() bool { return isOff(settings()["core.filemode"]) }
 	return c
 }
 
-// workingOf returns the innermost working tree around a directory, or nil outside of the repository.
-func (t *WorkTree) workingOf(dir string) *working {
-	c, known := t.around[dir]
+// repoOf returns the innermost repository that contains dir, or nil if dir is outside of the working tree. t.top() must
+// not be nil.
+func (t *WorkTree) repoOf(dir string) *repoFiles {
+	c, known := t.byDir[dir]
 	switch {
 	case dir == t.top().dir:
 		return t.top()
 	case known || dir == filepath.Dir(dir):
 		return c
 	}
-	c = t.workingOf(filepath.Dir(dir))
+	c = t.repoOf(filepath.Dir(dir))
 	if _, err := os.Lstat(filepath.Join(dir, ".git")); c != nil && err == nil {
-		inner := t.open(git{dir: dir})
+		inner := t.openNested(git{dir: dir})
 		inner.outer, c = c, inner
 	}
-	t.around[dir] = c
+	t.byDir[dir] = c
 	return c
 }
 
@@ -108,7 +109,7 @@ func (t *WorkTree) Ignores(name string) bool {
 	if t.top() == nil {
 		return false
 	}
-	for c := t.workingOf(filepath.Dir(name)); c != nil; c = c.outer {
+	for c := t.repoOf(filepath.Dir(name)); c != nil; c = c.outer {
 		for ; name != c.dir; name = filepath.Dir(name) {
 			if c.ignored()[name] {
 				return true
@@ -120,36 +121,37 @@ func (t *WorkTree) Ignores(name string) bool {
 
 // Tracks reports whether the index has a file. name is absolute, without links.
 func (t *WorkTree) Tracks(name string) (is bool) {
-	if t.top() != nil && t.workingOf(filepath.Dir(name)) != nil {
-		_, is = t.workingOf(filepath.Dir(name)).index()[name]
+	if t.top() != nil && t.repoOf(filepath.Dir(name)) != nil {
+		_, is = t.repoOf(filepath.Dir(name)).index()[name]
 	}
 	return is
 }
 
-// ignoresIn reports whether git ignores a file below a directory.
-func (t *WorkTree) ignoresIn(dir string) (is bool) {
-	if t.top() != nil && t.workingOf(dir) != nil {
-		_, is = t.workingOf(dir).ignored()[dir]
+// ignoresFileBelow reports whether git ignores a file below a directory.
+func (t *WorkTree) ignoresFileBelow(dir string) (is bool) {
+	if t.top() != nil && t.repoOf(dir) != nil {
+		_, is = t.repoOf(dir).ignored()[dir]
 	}
 	return is
 }
 
-// Keeps returns the mode that a commit would give to a file. It returns false if git ignores the file, or the one that
-// it links to. name is absolute, and mode is the mode on the disk.
+// Keeps returns the mode that a commit would give to the file name. It returns false if git ignores the file or the
+// target of its links, or if that target is outside of the repository. name is absolute, and mode is its mode on the
+// disk; with the mode of a link, Keeps answers for the link itself.
 func (t *WorkTree) Keeps(name string, mode fs.FileMode) (fs.FileMode, bool) {
 	if mode&fs.ModeSymlink != 0 {
-		dir, _ := filepath.EvalSymlinks(filepath.Dir(name)) // it has the link
+		dir, _ := filepath.EvalSymlinks(filepath.Dir(name)) // the directory exists, because the link is in it
 		return mode, !t.Ignores(filepath.Join(dir, filepath.Base(name)))
 	}
 	target, err := filepath.EvalSymlinks(name)
 	if err != nil || t.top() == nil {
 		return mode, true
 	}
-	c := t.workingOf(filepath.Dir(target))
+	c := t.repoOf(filepath.Dir(target))
 	if c == nil || t.Ignores(target) || t.Ignores(name) {
 		return mode, false
 	}
-	if c.noModes() && c.index()[target].executable || !c.noModes() && mode&0o100 != 0 {
+	if c.ignoresExecBit() && c.index()[target].executable || !c.ignoresExecBit() && mode&0o100 != 0 {
 		return 0o755, true
 	}
 	return 0o644, true

@@ -8,25 +8,25 @@ import (
 	"unicode/utf8"
 )
 
-// bashArgs is the number of arguments from the script for bash.
-const bashArgs = 4
+// bashArgCount is the number of arguments that the completion script for bash passes; see [Read].
+const bashArgCount = 4
 
-// bashLists is the COMP_TYPE of bash when it lists the candidates, after a second TAB.
-const bashLists = "63"
+// compTypeList is the COMP_TYPE of bash when it lists the candidates, after a second TAB.
+const compTypeList = "63"
 
-// bashWord is the unfinished word on a line of bash.
+// bashWord is the word that is being completed on a bash command line.
 type bashWord struct {
 	text  string // without quotes
-	start int    // where the part starts that readline replaces
+	start int    // the offset in text from which readline replaces the word
 	quote string // the quote that is still open, or ""
 }
 
-// readBash reads the arguments of the script for bash. It reads the text of the line, because bash splits its own list
-// of words at `=` and `:` and leaves the quotes in. It expands nothing.
-func readBash(args []string) Request {
-	// A part of the line is an operator, with the number of a file before it; blanks; text in single quotes, then the
-	// closing one; text in double quotes, likewise; a backslash with its character; or plain text.
-	parts := regexp.MustCompile(`(?s)(\d*[<>]|[|&;()])|([ \t\n]+)|'([^']*)('?)|` +
+// parseBashRequest parses the arguments of the completion script for bash. It splits the text of the line itself,
+// because bash splits its own list of words at `=` and `:` and leaves the quotes in. It expands nothing.
+func parseBashRequest(args []string) Request {
+	// A token is an operator, with an optional file descriptor; blanks; text in single quotes, then the closing quote;
+	// text in double quotes, likewise; a backslash with its character; or plain text.
+	tokens := regexp.MustCompile(`(?s)(\d*[<>]|[|&;()])|([ \t\n]+)|'([^']*)('?)|` +
 		`"((?:[^"\\]|\\.|\\$)*)("?)|\\(.?)|([^ \t\n'"\\<>|&;()]+)`)
 	escapedInQuotes := regexp.MustCompile(`\\([$"\\\x60])`)
 	line, breaks := strings.ReplaceAll(args[0], "\\\n", ""), args[1]
@@ -34,7 +34,7 @@ func readBash(args []string) Request {
 	var words []string
 	var word bashWord
 	inWord, redirect := false, false
-	for _, m := range parts.FindAllStringSubmatch(line, -1) {
+	for _, m := range tokens.FindAllStringSubmatch(line, -1) {
 		operator, blanks, single, double, escaped, plain := m[1], m[2], m[3], m[5], m[7], m[8]
 		if operator+blanks != "" {
 			if inWord && !redirect {
@@ -56,11 +56,11 @@ func readBash(args []string) Request {
 		}
 		word.text += single + escapedInQuotes.ReplaceAllString(double, "$1") + escaped + plain
 	}
-	req := Request{Current: word.text, Redirect: redirect, lines: func(a Answer) []string {
-		if args[2] == bashLists {
-			return word.list(a, columns)
+	req := Request{Current: word.text, Redirect: redirect, format: func(a Answer) []string {
+		if args[2] == compTypeList {
+			return word.listing(a, columns)
 		}
-		return word.replace(a)
+		return word.insertions(a)
 	}}
 	if len(words) > 0 {
 		req.Words = words[1:]
@@ -68,20 +68,20 @@ func readBash(args []string) Request {
 	return req
 }
 
-// replace returns the texts that readline inserts for an answer.
-func (w bashWord) replace(a Answer) []string {
+// insertions returns the escaped text that readline inserts for each candidate of a.
+func (w bashWord) insertions(a Answer) []string {
 	lines := make([]string, len(a.Candidates))
 	for i, c := range a.Candidates {
-		lines[i] = w.quoted(w.rest(c))
+		lines[i] = w.escape(w.insertedPart(c))
 	}
 	return lines
 }
 
-// rest returns the part of a candidate that readline inserts.
-func (w bashWord) rest(c Candidate) string { return c.Text[min(w.start, len(c.Text)):] }
+// insertedPart returns the part of a candidate that readline inserts.
+func (w bashWord) insertedPart(c Candidate) string { return c.Text[min(w.start, len(c.Text)):] }
 
-// quoted escapes a text for bash, inside the open quote or outside of quotes.
-func (w bashWord) quoted(text string) string {
+// escape escapes a text for bash, inside the open quote or outside of quotes.
+func (w bashWord) escape(text string) string {
 	special := " \t\n\"'\\$`!&|;<>()[]{}*?#~^"
 	switch w.quote {
 	case "'":
@@ -99,22 +99,23 @@ func (w bashWord) quoted(text string) string {
 	return b.String()
 }
 
-// list returns the candidates as bash lists them: with notes, and wide enough that each has its own line.
-func (w bashWord) list(a Answer, columns int) []string {
-	widest, noted := 0, false
+// listing formats the candidates of a for display on a terminal that is columns wide. If there are notes and they fit,
+// it adds them and pads each candidate so that bash prints it on its own line.
+func (w bashWord) listing(a Answer, columns int) []string {
+	widest, hasNotes := 0, false
 	for _, c := range a.Candidates {
-		widest = max(widest, utf8.RuneCountInString(w.rest(c)))
-		noted = noted || c.Note != ""
+		widest = max(widest, utf8.RuneCountInString(w.insertedPart(c)))
+		hasNotes = hasNotes || c.Note != ""
 	}
 	lines := make([]string, len(a.Candidates))
 	for i, c := range a.Candidates {
-		lines[i] = w.rest(c)
-		room := columns - widest - len("  ()") - 1
-		if !noted || room < shortNote {
+		lines[i] = w.insertedPart(c)
+		noteWidth := columns - widest - len("  ()") - 1
+		if !hasNotes || noteWidth < minNoteWidth {
 			continue
 		}
 		lines[i] = fmt.Sprintf("%-*s", widest, lines[i])
-		if note := c.note(room); note != "" {
+		if note := c.shortenedNote(noteWidth); note != "" {
 			lines[i] += "  (" + note + ")"
 		}
 		lines[i] = fmt.Sprintf("%-*s", columns/2, lines[i])
@@ -122,5 +123,5 @@ func (w bashWord) list(a Answer, columns int) []string {
 	return lines
 }
 
-// shortNote is the least width for notes.
-const shortNote = 12
+// minNoteWidth is the number of columns that must be free for notes to be shown.
+const minNoteWidth = 12

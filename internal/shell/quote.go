@@ -5,7 +5,7 @@ import (
 	"unicode"
 )
 
-// Quote returns a word as a script for a POSIX shell writes it. A word that needs no quotes gets none.
+// Quote quotes word for a POSIX shell. It returns a word that needs no quotes unchanged.
 func Quote(word string) string {
 	isSpecial := func(r rune) bool {
 		return !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune("_@%+=:,./^~!-", r)

@@ -50,14 +50,16 @@ func Assignments(script string) (found []Assignment) {
 				add(n.Args[i].Lit(), n.Args[i])
 			}
 		case *syntax.Redirect:
-			found = append(found, inHereDocument(script, n.Hdoc)...)
+			found = append(found, heredocAssignments(script, n.Hdoc)...)
 		}
 		return true
 	})
 	return found
 }
 
-func inHereDocument(script string, body *syntax.Word) (found []Assignment) {
+// heredocAssignments returns the assignments in the here-document body if it starts with `#!`, with offsets in script.
+// body may be nil.
+func heredocAssignments(script string, body *syntax.Word) (found []Assignment) {
 	if body == nil {
 		return nil
 	}

@@ -40,13 +40,13 @@ func FuzzSweeps(f *testing.F) {
 		"sudo -E cp -r /a /b": "/a/*", "cp -rt $X /a": "/a/*", "tar -c --directory=/a": "/a/*", "ls /a": "/a/*",
 		"cd /a; find -type f": "/a/*", "cd /a; cd /b; cd -; cat *": "/a/[!.]*", "f() { cat $D/*; }; D=/a; f": "/a/[!.]*",
 	} {
-		if got := shell.Sweeps(script, "/s/run.sh"); strings.Join(got, " ") != want {
+		if got := shell.DirectoryGlobs(script, "/s/run.sh"); strings.Join(got, " ") != want {
 			f.Errorf("%q: got %q, want %s", script, got, want)
 		}
 		f.Add(script)
 	}
 	f.Fuzz(func(t *testing.T, script string) {
-		for _, glob := range shell.Sweeps(script, "/s/run.sh") {
+		for _, glob := range shell.DirectoryGlobs(script, "/s/run.sh") {
 			if !path.IsAbs(glob) {
 				t.Errorf("%q: %q", script, glob)
 			}

@@ -2,7 +2,7 @@ package source
 
 import "strings"
 
-// Conflict returns the first line with which git has marked a merge conflict, or the zero span.
+// Conflict returns the span of the first line that is a git conflict marker (`<<<<<<<` or `>>>>>>>`), or the zero Span.
 func (f *File) Conflict() Span {
 	start := 0
 	for line := range strings.Lines(f.Text) {

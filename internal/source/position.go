@@ -5,17 +5,18 @@ import (
 	"unicode/utf8"
 )
 
-// index finds the line and the column of an offset without reading the text before it.
-type index struct {
-	lines    []int // where each line starts
-	trailing []int // the offsets of the bytes that continue a character
+// lineIndex converts byte offsets to lines and columns without scanning the text.
+type lineIndex struct {
+	lines         []int // where each line starts
+	continuations []int // the offsets of the UTF-8 continuation bytes
 }
 
-func (f *File) index() *index {
-	if known := f.indexed.Load(); known != nil {
-		return known
+// index returns the lineIndex of f, which it builds and caches on first use.
+func (f *File) index() *lineIndex {
+	if cached := f.cachedIndex.Load(); cached != nil {
+		return cached
 	}
-	x := &index{lines: []int{0}}
+	x := &lineIndex{lines: []int{0}}
 	for i := 0; i < len(f.Text); i++ {
 		r, size := utf8.DecodeRuneInString(f.Text[i:])
 		if r == '\n' {
@@ -23,16 +24,16 @@ func (f *File) index() *index {
 		}
 		for range size - 1 {
 			i++
-			x.trailing = append(x.trailing, i)
+			x.continuations = append(x.continuations, i)
 		}
 	}
-	f.indexed.Store(x)
+	f.cachedIndex.Store(x)
 	return x
 }
 
-// characters returns how many characters start before an offset.
-func (x *index) characters(offset int) int {
-	trailing, _ := slices.BinarySearch(x.trailing, offset)
+// runesBefore returns how many characters start before an offset.
+func (x *lineIndex) runesBefore(offset int) int {
+	trailing, _ := slices.BinarySearch(x.continuations, offset)
 	return offset - trailing
 }
 
@@ -42,13 +43,13 @@ func (f *File) Position(offset int) (line, col int) {
 	x := f.index()
 	offset = min(max(offset, 0), len(f.Text))
 	line, _ = slices.BinarySearch(x.lines, offset+1)
-	return line, 1 + x.characters(offset) - x.characters(x.lines[line-1])
+	return line, 1 + x.runesBefore(offset) - x.runesBefore(x.lines[line-1])
 }
 
-// Offset returns the byte offset of a line and a column. A column after the end of the line, or a line after the end of
-// the text, gives that end.
+// Offset returns the byte offset of a line and a column, which both start at 1. It clamps col to the end of the line,
+// and line to the end of the text.
 func (f *File) Offset(line, col int) int {
-	start, end := f.bounds(line)
+	start, end := f.lineBounds(line)
 	for i := range f.Text[start:end] {
 		col--
 		if col < 1 {
@@ -60,12 +61,13 @@ func (f *File) Offset(line, col int) int {
 
 // Line returns line n without its line break, or "". The first line is 1.
 func (f *File) Line(n int) string {
-	start, end := f.bounds(n)
+	start, end := f.lineBounds(n)
 	return f.Text[start:end]
 }
 
-// bounds returns where a line starts and ends.
-func (f *File) bounds(line int) (start, end int) {
+// lineBounds returns the byte range of a line without its line break. A line after the last one is the empty range at
+// the end of the text.
+func (f *File) lineBounds(line int) (start, end int) {
 	lines := f.index().lines
 	switch line = max(line, 1); {
 	case line > len(lines):

@@ -23,7 +23,7 @@ const (
 	PathName
 	// CommandLine is the arguments of tailor, joined by spaces.
 	CommandLine
-	// OutputPath is a path that is printed as it is, not from the root of the workspace.
+	// OutputPath is a path that is printed verbatim, and is not relative to the root of the workspace.
 	OutputPath
 )
 
@@ -34,7 +34,7 @@ type File struct {
 	Text string
 	Kind Kind
 
-	indexed atomic.Pointer[index] // made for the first position
+	cachedIndex atomic.Pointer[lineIndex] // built on first use
 }
 
 // New makes a File from the bytes of the file at path. It removes a byte order mark and turns CRLF into LF.
@@ -71,7 +71,8 @@ func (f *File) Span(start, end int) Span {
 	return Span{File: f, Start: start, End: end}
 }
 
-// Whole returns the span that stands for the whole file: its start, or all of a path or a command line.
+// Whole returns the span for a diagnostic about f as a whole. That is the empty span at the start for the kind Content,
+// and the entire text for a path or a command line.
 func (f *File) Whole() Span {
 	if f.Kind != Content {
 		return f.Span(0, len(f.Text))
@@ -127,14 +128,14 @@ func (s Span) path() string {
 	return s.File.Path
 }
 
-// Word is an argument or a YAML scalar, with its place.
+// Word is the value of a command-line argument or a YAML scalar, with its source span.
 type Word struct {
 	Value string
 	Span  Span
 }
 
-// Part returns the place of the bytes [start, end) of the value. It returns the whole word if the source has it in
-// another form, such as with escapes.
+// Part returns the span of w.Value[start:end]. It returns all of w.Span if the source does not contain the value
+// verbatim, for example because it uses escapes.
 func (w Word) Part(start, end int) Span {
 	at := strings.Index(w.Span.Text(), w.Value)
 	if at < 0 {

@@ -6,8 +6,9 @@ import (
 	"strings"
 )
 
-// YAMLStem returns a file name without its extension, if that is `.yaml` or what people and editors make of it: `.yml`,
-// another letter case, a typo, a `.txt` or a second extension behind it. Backups such as `.yaml.bak` do not count.
+// YAMLStem returns name without its extension, and reports whether that extension is `.yaml` or a likely mistake for
+// it: `.yml`, another letter case, a typo, an appended `.txt`, or a repeated YAML extension. ok is false for backups
+// such as `.yaml.bak`.
 func YAMLStem(name string) (stem string, ok bool) {
 	stem = strings.TrimRight(name, " .")
 	if ext := path.Ext(stem); strings.EqualFold(ext, ".txt") {

@@ -1,11 +1,12 @@
-// Package subprocess runs a program on many files at once, and finds the lines of the files in its output.
+// Package subprocess runs a program on many files in parallel, and finds the lines of those files that its output
+// mentions.
 //
 // A [Command] is a program with its arguments. It is written as in a shell, but no shell runs it. `{}` stands for the
 // file.
 //
 //	cmd, err := subprocess.Parse("yamllint --strict {}") // a *ParseError has the place
 //	results, err := cmd.RunAll(ctx, paths, progress)
-//	for _, named := range subprocess.Lines(results[0].Output, paths[0], nil) { ... }
+//	for _, named := range subprocess.FindMentions(results[0].Output, paths[0], nil) { ... }
 //
 // docs/reference/cli.md, "tailor validate", describes it for users.
 package subprocess
@@ -31,15 +32,16 @@ type Command []string
 // Name returns the program without its directory, for messages.
 func (c Command) Name() string { return filepath.Base(c[0]) }
 
-// patience is how long a program may take to end after an interrupt, and its child processes after that.
-const patience = 2 * time.Second
+// gracePeriod is how long a program may take to exit after an interrupt, and how long its child processes may keep its
+// output open after it has exited.
+const gracePeriod = 2 * time.Second
 
 // Result is the result of one run.
 type Result struct {
 	// Output is what the program printed to both streams, without colors. Only the end of a long output is kept.
 	Output string
-	// Err is nil if the program succeeded, and an *[exec.ExitError] if it failed. Other errors say that it did not
-	// start, or are that of the context.
+	// Err is nil if the program succeeded, and an *[exec.ExitError] if it failed. Any other error means that the
+	// program did not start, or that the context was done.
 	Err error
 }
 
@@ -50,10 +52,10 @@ func (c Command) Run(ctx context.Context, path string) Result {
 	for i, arg := range args {
 		args[i] = strings.ReplaceAll(arg, "{}", path)
 	}
-	var said tail
+	var output tailBuffer
 	cmd := exec.CommandContext(ctx, c[0], args...)
-	cmd.Stdout, cmd.Stderr = &said, &said
-	cmd.WaitDelay = patience
+	cmd.Stdout, cmd.Stderr = &output, &output
+	cmd.WaitDelay = gracePeriod
 	InGroup(cmd)
 	err := cmd.Run()
 	if ctx.Err() != nil {
@@ -62,7 +64,7 @@ func (c Command) Run(ctx context.Context, path string) Result {
 	} else if errors.Is(err, exec.ErrWaitDelay) {
 		err = nil // only child processes are left
 	}
-	return Result{Plain(said[max(0, len(said)-maxOutput):]), err}
+	return Result{CleanOutput(output[max(0, len(output)-maxOutput):]), err}
 }
 
 // RunAll runs the command on all files, as many at once as there are processors, and returns the results in the order
@@ -71,7 +73,7 @@ func (c Command) Run(ctx context.Context, path string) Result {
 func (c Command) RunAll(ctx context.Context, paths []string, progress func(done, total int)) ([]Result, error) {
 	results := make([]Result, len(paths))
 	done := 0
-	var counting sync.Mutex
+	var mu sync.Mutex
 	var group errgroup.Group
 	group.SetLimit(runtime.GOMAXPROCS(0))
 	for i, path := range paths {
@@ -80,8 +82,8 @@ func (c Command) RunAll(ctx context.Context, paths []string, progress func(done,
 				return ctx.Err()
 			}
 			results[i] = c.Run(ctx, path)
-			counting.Lock()
-			defer counting.Unlock()
+			mu.Lock()
+			defer mu.Unlock()
 			done++
 			progress(done, len(paths))
 			return ctx.Err()
@@ -93,11 +95,11 @@ func (c Command) RunAll(ctx context.Context, paths []string, progress func(done,
 // maxOutput is how many bytes at the end of the output are kept.
 const maxOutput = 64 << 10
 
-// tail is a writer that keeps the end of the text.
-type tail []byte
+// tailBuffer is a writer that keeps at least the last maxOutput bytes, and at most twice as many.
+type tailBuffer []byte
 
 // Write never fails.
-func (t *tail) Write(b []byte) (int, error) {
+func (t *tailBuffer) Write(b []byte) (int, error) {
 	*t = append(*t, b...)
 	if len(*t) > 2*maxOutput {
 		*t = append((*t)[:0], (*t)[len(*t)-maxOutput:]...)
@@ -105,10 +107,11 @@ func (t *tail) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// Plain returns the output of a program without colors and spaces at the ends of lines.
-func Plain(output []byte) string {
-	unseen := regexp.MustCompile(`(?m)\x1b\[[0-9;]*m|[ \t\r]+$`)
-	return strings.Trim(unseen.ReplaceAllString(string(output), ""), "\n")
+// CleanOutput returns output without ANSI colors, whitespace at the ends of lines, and empty lines at its start and
+// end.
+func CleanOutput(output []byte) string {
+	invisible := regexp.MustCompile(`(?m)\x1b\[[0-9;]*m|[ \t\r]+$`)
+	return strings.Trim(invisible.ReplaceAllString(string(output), ""), "\n")
 }
 
 // Shorten returns the last 40 lines of a text, with at most 200 characters of each.

@@ -7,7 +7,8 @@ import (
 	"syscall"
 )
 
-// InGroup starts a program in its own process group, so that an interrupt also reaches its child processes.
+// InGroup makes cmd start in its own process group, so that canceling its context also sends SIGTERM to its child
+// processes.
 func InGroup(cmd *exec.Cmd) {
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGTERM) }
@@ -16,6 +17,6 @@ func InGroup(cmd *exec.Cmd) {
 // endGroup kills the remaining processes of the group.
 func endGroup(cmd *exec.Cmd) {
 	if cmd.Process != nil {
-		_ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) // mostly none is left
+		_ = syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) // usually none is left
 	}
 }

@@ -10,7 +10,7 @@ import (
 
 func TestLines(t *testing.T) {
 	t.Parallel()
-	type named = subprocess.Named
+	type named = subprocess.Mention
 	values := []string{
 		".os", ".os.hostname", ".os.users", ".os.users[0].name", ".os.users[0].uid", `.os.sysctl["net.ipv4.ip_forward"]`, ".key",
 		".list[0][0]", ".list[0][1]", ".list[1]", ".data", ".data",
@@ -50,7 +50,7 @@ func TestLines(t *testing.T) {
 		"list[0][1] and list[1] differ":                                      {{9, "list[0][1] and list[1] differ"}},
 		"os and data are wrong, see b.yaml/os.":                              nil,
 	} {
-		if diff := cmp.Diff(want, subprocess.Lines(output, "out/a.yaml", values)); diff != "" {
+		if diff := cmp.Diff(want, subprocess.FindMentions(output, "out/a.yaml", values)); diff != "" {
 			t.Errorf("Lines(%q) (-want +got):\n%s", output, diff)
 		}
 	}

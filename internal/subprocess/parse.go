@@ -22,21 +22,21 @@ func (e *ParseError) Error() string { return e.Message }
 // Parse splits a command into words as a shell does, with quotes and backslashes. Pipes, variables and other syntax of
 // shells are errors. Without a `{}`, the file becomes the last argument. The error is a *[ParseError].
 func Parse(text string) (c Command, _ error) {
-	plain, read := strings.ReplaceAll(text, "#", "_"), 0 // it starts no comment here
+	plain, prevEnd := strings.ReplaceAll(text, "#", "_"), 0 // hide `#` from the parser, so that it starts no comment
 	for word, err := range syntax.NewParser().WordsSeq(strings.NewReader(plain)) {
 		if err != nil {
 			bad, _ := errors.AsType[syntax.ParseError](err)
-			return nil, refuse(text, shell.Offset(bad.Pos))
+			return nil, parseErrorAt(text, shell.Offset(bad.Pos))
 		}
 		start, end := shell.Span(word)
-		if at := strings.IndexByte(strings.ReplaceAll(text[read:start], "\\\n", "  "), '\n'); at >= 0 {
-			return nil, refuse(text, read+at)
+		if at := strings.IndexByte(strings.ReplaceAll(text[prevEnd:start], "\\\n", "  "), '\n'); at >= 0 {
+			return nil, parseErrorAt(text, prevEnd+at)
 		}
 		value, err := unquote(text, word.Parts, false)
 		if err != nil {
 			return nil, err
 		}
-		c, read = append(c, value), end
+		c, prevEnd = append(c, value), end
 	}
 	if len(c) == 0 {
 		help := "write a program and its arguments, such as `yamllint {}`"
@@ -48,7 +48,8 @@ func Parse(text string) (c Command, _ error) {
 	return c, nil
 }
 
-// unquote returns the value of some parts of a word in a text.
+// unquote returns the literal value of parts, which were parsed from text. inQuotes is true inside double quotes. Any
+// expansion, such as `$x`, is a *[ParseError].
 func unquote(text string, parts []syntax.WordPart, inQuotes bool) (string, error) {
 	var b strings.Builder
 	for _, part := range parts {
@@ -65,12 +66,13 @@ func unquote(text string, parts []syntax.WordPart, inQuotes bool) (string, error
 			}
 			b.WriteString(inside)
 		default:
-			return "", refuse(text, start)
+			return "", parseErrorAt(text, start)
 		}
 	}
 	return b.String(), nil
 }
 
+// unescape removes the backslash escapes from text as a shell does, inside or outside of double quotes.
 func unescape(text string, inQuotes bool) string {
 	pairs := []string{"\\\n", "", `\\`, `\`, `\`, ""}
 	if inQuotes {
@@ -79,8 +81,9 @@ func unescape(text string, inQuotes bool) string {
 	return strings.NewReplacer(pairs...).Replace(text)
 }
 
-// refuse makes the error about the character at an offset.
-func refuse(text string, at int) *ParseError {
+// parseErrorAt returns the error for the character at offset at in text: an unclosed quote, or syntax that needs a
+// shell.
+func parseErrorAt(text string, at int) *ParseError {
 	at = min(at, len(text)-1)
 	if quote := text[at : at+1]; quote == `"` || quote == `'` {
 		return &ParseError{at, at + 1, "the quote `" + quote + "` is not closed", "close it, or write a `\\` before it"}

@@ -1,5 +1,5 @@
-// Package template knows the syntax of `${name}`: `$${` is a literal `${`, and any other `$` is text. Package
-// directives knows which names there are.
+// Package template implements the syntax of `${name}`: `$${` is a literal `${`, and any other `$` is text. Package
+// directives defines which names exist.
 package template
 
 import (
@@ -10,7 +10,7 @@ import (
 
 const opening, escaped = "${", "$${"
 
-// Part is a text or a name in a template.
+// Part is a piece of a template: literal text, or the name in a `${name}` if IsName is set.
 type Part struct {
 	Text   string
 	IsName bool
@@ -18,13 +18,14 @@ type Part struct {
 	Nth int
 }
 
-// Malformed is a `${` that starts no name.
+// Malformed describes a `${` that does not start a valid name.
 type Malformed struct {
-	Nth   int
-	Empty bool // `${}`, else a missing `}`
+	Nth   int  // as in [Part]
+	Empty bool // true for `${}`, false for a missing `}`
 }
 
-// Parse appends the parts of a template. Texts and names take turns, and the first and the last part are texts.
+// Parse appends the parts of the template s to parts. Literal texts and names alternate, and the first and last parts
+// are texts, which may be empty. If s is malformed, it returns nil and the first mistake.
 func Parse(parts []Part, s string) ([]Part, *Malformed) {
 	text := ""
 	for nth := 0; ; nth++ {
@@ -59,31 +60,31 @@ func Names(s string) (names []string) {
 	return names
 }
 
-// Is reports whether a text has a `${`, and so changes when it is filled in.
+// Is reports whether text contains `${`, and so changes when it is expanded.
 func Is(text string) bool { return strings.Contains(text, opening) }
 
-// Of returns the template that is just a name.
-func Of(name string) string { return opening + name + "}" }
+// Ref returns `${name}`, the template that refers to name.
+func Ref(name string) string { return opening + name + "}" }
 
-// Escape returns the template that gives a text.
+// Escape returns the template that expands to the literal text.
 func Escape(text string) string { return strings.ReplaceAll(text, opening, escaped) }
 
-// Index returns the offset of the first use of a name in a text, or -1. The text may be a whole file.
+// Index returns the offset of the first unescaped `${name}` in text, or -1. text may be a whole file.
 func Index(text, name string) int {
-	return strings.Index(strings.ReplaceAll(text, escaped, "..."), Of(name))
+	return strings.Index(strings.ReplaceAll(text, escaped, "..."), Ref(name))
 }
 
-// Replace puts another template in the place of each use of a name. The text may be a whole file.
+// Replace replaces each unescaped `${name}` in text by the template with. text may be a whole file.
 func Replace(text, name, with string) string {
 	if !Is(text) {
 		return text
 	}
-	return strings.NewReplacer(escaped, escaped, Of(name), with).Replace(text)
+	return strings.NewReplacer(escaped, escaped, Ref(name), with).Replace(text)
 }
 
-// FillKnown fills in the names for which value returns true, and turns their escapes into text. Everything else stays
-// as it is written, so the text need not be a well-formed template.
-func FillKnown(text string, value func(name string) (string, bool)) string {
+// ExpandKnown expands each `${name}` in text for which value returns true, and unescapes `$${name}` for the same names.
+// Everything else is left unchanged, so text need not be a well-formed template.
+func ExpandKnown(text string, value func(name string) (string, bool)) string {
 	return regexp.MustCompile(`\$?\$\{[^{}]+\}`).ReplaceAllStringFunc(text, func(use string) string {
 		filled, ok := value(strings.TrimSuffix(use[strings.Index(use, opening)+len(opening):], "}"))
 		switch {
@@ -96,29 +97,30 @@ func FillKnown(text string, value func(name string) (string, bool)) string {
 	})
 }
 
-// Match returns each way in which a template gives a text, as the values of its [Names], shorter values first. allows
-// says which values a name may have.
-func Match(s, text string, allows func(name, value string) bool) (ways [][]string) {
+// Match returns each assignment of non-empty values to the [Names] of the template s for which s expands to text,
+// shorter values first. For example, `${a}-${b}` matches "x-y-z" as [x y-z] and [x-y z]. allows reports whether a name
+// may have a value. The search stops after a fixed number of steps.
+func Match(s, text string, allows func(name, value string) bool) (matches [][]string) {
 	names := Names(s)
-	steps := 100_000 // a long text can be split among many names in too many ways
-	var from func(parts []Part, text string, values []string)
-	from = func(parts []Part, text string, values []string) {
+	budget := 100_000 // a long text can be split among many names in too many ways
+	var matchRest func(parts []Part, text string, values []string)
+	matchRest = func(parts []Part, text string, values []string) {
 		text, ok := strings.CutPrefix(text, parts[0].Text)
 		if ok && len(parts) == 1 && text == "" {
-			ways = append(ways, values)
+			matches = append(matches, values)
 		}
-		for end := 1; ok && len(parts) > 1 && end <= len(text) && steps > 0; end++ {
-			steps--
+		for end := 1; ok && len(parts) > 1 && end <= len(text) && budget > 0; end++ {
+			budget--
 			switch i, value := slices.Index(names, parts[1].Text), text[:end]; {
 			case i < len(values) && values[i] == value:
-				from(parts[2:], text[end:], values)
+				matchRest(parts[2:], text[end:], values)
 			case i == len(values) && allows(names[i], value):
-				from(parts[2:], text[end:], append(slices.Clip(values), value))
+				matchRest(parts[2:], text[end:], append(slices.Clip(values), value))
 			}
 		}
 	}
 	if parts, bad := Parse(nil, s); bad == nil {
-		from(parts, text, nil)
+		matchRest(parts, text, nil)
 	}
-	return ways
+	return matches
 }

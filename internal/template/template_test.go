@@ -33,7 +33,7 @@ func TestNames(t *testing.T) {
 		{template.Is("$${a}"), "true"}, {template.Is("$a"), "false"},
 		{template.Names("${b}${a}$${c}${b}"), "[b a]"}, {template.Names("${a}${"), "[]"},
 		{template.Index("$${a} ${a}", "a"), "6"}, {template.Index("${ab}", "a"), "-1"},
-		{template.Replace("${a} $${a} ${a} ${", "a", template.Of("b")), "${b} $${a} ${b} ${"},
+		{template.Replace("${a} $${a} ${a} ${", "a", template.Ref("b")), "${b} $${a} ${b} ${"},
 		{template.Match("${a}-${b}", "x-y-z", filled), "[[x y-z] [x-y z]]"},
 		{template.Match("${a}-${a}", "x-y", filled), "[]"}, {template.Match("x${a}", "x", filled), "[]"},
 	} {

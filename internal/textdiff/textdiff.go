@@ -25,13 +25,14 @@ import (
 )
 
 const (
-	// around is the number of equal lines before and after a change.
-	around = 3
-	// maxLines is the most lines that the library gets. It uses a character for each distinct line, and panics at
-	// 1,112,060.
+	// contextLines is the number of equal lines before and after a change.
+	contextLines = 3
+	// maxLines bounds the total number of lines that are passed to diffmatchpatch. It encodes each distinct line as a
+	// rune, and panics at 1,112,060.
 	maxLines = 1_000_000
-	// maxExact is the most differing lines that the library gets. Its time grows with their square.
-	maxExact = 200
+	// maxExactDiffs is the most differing lines for which diffmatchpatch is used. Its time is quadratic in their
+	// number.
+	maxExactDiffs = 200
 	// maxDiffering is the most differing lines that a unified diff shows.
 	maxDiffering = 10_000
 )
@@ -43,12 +44,12 @@ func Unified(oldName, newName, oldText, newText string) string {
 		return ""
 	}
 	lines := Lines(oldText, newText)
-	if count(lines, ' ') > maxDiffering && oldText != "" && newText != "" {
+	if countExcept(lines, ' ') > maxDiffering && oldText != "" && newText != "" {
 		return "--- " + oldName + "\n+++ " + newName + "\ntoo different to show\n"
 	}
 	shown := make([]bool, len(lines))
 	for i, line := range lines {
-		for j := max(0, i-around); line[0] != ' ' && j <= min(i+around, len(lines)-1); j++ {
+		for j := max(0, i-contextLines); line[0] != ' ' && j <= min(i+contextLines, len(lines)-1); j++ {
 			shown[j] = true
 		}
 	}
@@ -61,9 +62,9 @@ func Unified(oldName, newName, oldText, newText string) string {
 			end++
 		}
 		hunk := lines[start:end]
-		oldLines, newLines := count(hunk, '+'), count(hunk, '-')
+		oldLines, newLines := countExcept(hunk, '+'), countExcept(hunk, '-')
 		if shown[start] {
-			out.WriteString("@@ -" + span(oldAt, oldLines) + " +" + span(newAt, newLines) + " @@\n" + strings.Join(hunk, ""))
+			out.WriteString("@@ -" + hunkRange(oldAt, oldLines) + " +" + hunkRange(newAt, newLines) + " @@\n" + strings.Join(hunk, ""))
 		}
 		start, oldAt, newAt = end, oldAt+oldLines, newAt+newLines
 	}
@@ -75,15 +76,16 @@ func Lines(oldText, newText string) []string {
 	if oldText != "" && newText != "" && strings.Count(oldText, "\n")+strings.Count(newText, "\n") < maxLines {
 		d := diffmatchpatch.New()
 		d.DiffTimeout = 0 // a time limit would make the result depend on the machine
-		if oldRunes, newRunes, distinct := d.DiffLinesToRunes(oldText, newText); isNear(oldRunes, newRunes) {
-			return marked(d.DiffCharsToLines(d.DiffMainRunes(oldRunes, newRunes, false), distinct))
+		if oldRunes, newRunes, distinct := d.DiffLinesToRunes(oldText, newText); hasFewDiffs(oldRunes, newRunes) {
+			return prefixedLines(d.DiffCharsToLines(d.DiffMainRunes(oldRunes, newRunes, false), distinct))
 		}
 	}
-	return marked(byHash(slices.Collect(strings.Lines(oldText)), slices.Collect(strings.Lines(newText))))
+	return prefixedLines(diffByHash(slices.Collect(strings.Lines(oldText)), slices.Collect(strings.Lines(newText))))
 }
 
-// byHash returns the changes between many lines, see [Common].
-func byHash(old, now []string) []diffmatchpatch.Diff {
+// diffByHash computes a diff with [Common]. It is the fallback for texts that are too long or too different for
+// diffmatchpatch.
+func diffByHash(old, now []string) []diffmatchpatch.Diff {
 	var out []diffmatchpatch.Diff
 	add := func(op diffmatchpatch.Operation, lines []string) {
 		if len(lines) > 0 {
@@ -100,15 +102,15 @@ func byHash(old, now []string) []diffmatchpatch.Diff {
 	return out
 }
 
-// isNear reports whether at most maxExact lines differ. It uses the search of Myers ("An O(ND) Difference
-// Algorithm") and stops after that many.
-func isNear(x, y []rune) bool {
-	most := min(maxExact, len(x)+len(y))
-	// How far the search is in x, by the difference between that and its position in y.
-	reached := slices.Repeat([]int{-1}, 2*most+3)
-	for differing := range most + 1 {
+// hasFewDiffs reports whether x and y, which have one rune for each line, differ in at most maxExactDiffs lines. It
+// runs the search of Myers ("An O(ND) Difference Algorithm") and stops at that limit.
+func hasFewDiffs(x, y []rune) bool {
+	limit := min(maxExactDiffs, len(x)+len(y))
+	// The furthest index in x on each diagonal k, where k is the index in x minus the index in y.
+	reached := slices.Repeat([]int{-1}, 2*limit+3)
+	for differing := range limit + 1 {
 		for k := -differing; k <= differing; k += 2 {
-			at := k + most + 1
+			at := k + limit + 1
 			i := max(reached[at-1]+1, reached[at+1])
 			for i < len(x) && i-k < len(y) && x[i] == y[i-k] {
 				i++
@@ -121,8 +123,9 @@ func isNear(x, y []rune) bool {
 	return false
 }
 
-// marked returns the lines of changes with their marks.
-func marked(changes []diffmatchpatch.Diff) []string {
+// prefixedLines splits changes into lines, and prefixes each with `-`, `+` or a space. A line without a line break gets
+// the "No newline at end of file" marker.
+func prefixedLines(changes []diffmatchpatch.Diff) []string {
 	marks := map[diffmatchpatch.Operation]string{
 		diffmatchpatch.DiffDelete: "-", diffmatchpatch.DiffInsert: "+", diffmatchpatch.DiffEqual: " ",
 	}
@@ -138,8 +141,8 @@ func marked(changes []diffmatchpatch.Diff) []string {
 	return lines
 }
 
-// count returns the number of lines without a mark.
-func count(lines []string, mark byte) int {
+// countExcept returns the number of lines that do not start with mark.
+func countExcept(lines []string, mark byte) int {
 	n := 0
 	for _, line := range lines {
 		if line[0] != mark {
@@ -149,8 +152,9 @@ func count(lines []string, mark byte) int {
 	return n
 }
 
-// span returns the range of n lines for the head of a hunk. from starts at 0. An empty range names the line before it.
-func span(from, n int) string {
+// hunkRange formats the n lines from the zero-based index from for a hunk header, as in "4,3". An empty range names the
+// line before it.
+func hunkRange(from, n int) string {
 	switch n {
 	case 0:
 		return strconv.Itoa(from) + ",0"

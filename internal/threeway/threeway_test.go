@@ -49,7 +49,7 @@ func TestMerge(t *testing.T) {
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			past := func(part threeway.Part) threeway.Agreement {
+			past := func(part threeway.Locator) threeway.Agreement {
 				return threeway.Agreement{Value: part(tree(c.old)), Known: c.old != ""}
 			}
 			merged, all := threeway.Merge(tree(c.config), tree(c.sources), past)
@@ -82,7 +82,7 @@ func TestTheOnlyAuthorWins(t *testing.T) {
 		old, now := tree(g.Draw(t, "old")), tree(g.Draw(t, "now"))
 		check := func(author threeway.Author, config, sources *yamltree.Node) {
 			merged, all := threeway.Merge(config, sources, threeway.Since(old))
-			if !yamltree.Equal(merged, now) || len(threeway.By(all, author)) < len(all) {
+			if !yamltree.Equal(merged, now) || len(threeway.FilterByAuthor(all, author)) < len(all) {
 				t.Fatalf("author %d: got %s with %v", author, items.Flow(merged), all)
 			}
 		}
@@ -97,7 +97,7 @@ func TestBothSidesCount(t *testing.T) {
 		g := lists(t)
 		old, config, sources := tree(g.Draw(t, "old")), tree(g.Draw(t, "config")), tree(g.Draw(t, "sources"))
 		merged, all := threeway.Merge(config, sources, threeway.Since(old))
-		if len(threeway.By(all, threeway.Both)) > 0 {
+		if len(threeway.FilterByAuthor(all, threeway.Both)) > 0 {
 			return
 		}
 		for _, item := range slices.Concat(config.Get("l").Items, sources.Get("l").Items) {
@@ -114,10 +114,10 @@ func TestBothSidesCount(t *testing.T) {
 func TestDoubtOnlyKeepsTheSourcesFromWinning(t *testing.T) {
 	old, config := tree("a: 1, b: 1, c: 1, l: [x, y]"), tree("a: 2, b: 1, c: 2, l: [x, y]")
 	sources := tree("a: 1, b: 3, c: 3, l: [y, x]")
-	merged, all := threeway.Merge(config, sources, func(part threeway.Part) threeway.Agreement {
+	merged, all := threeway.Merge(config, sources, func(part threeway.Locator) threeway.Agreement {
 		return threeway.Agreement{Value: part(old), Known: true, Doubt: "?"}
 	})
-	both := threeway.By(all, threeway.Both)
+	both := threeway.FilterByAuthor(all, threeway.Both)
 	found := make([]string, len(both))
 	for i, d := range both {
 		found[i] = d.Name + d.Doubt

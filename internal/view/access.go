@@ -5,15 +5,15 @@ import (
 	"syscall"
 )
 
-// Withheld returns the permissions that a file must lack if it is made from one with this mode: all of the group if the
-// group cannot read that one, and likewise those of others. For a directory it counts who can enter it.
+// Withheld returns the permission bits to clear on a file that is derived from a source with this mode: all group bits
+// if the group cannot read the source, and likewise for others. For a directory it checks who can enter it.
 func Withheld(mode fs.FileMode) (bits fs.FileMode) {
-	needed := fs.FileMode(0o044)
+	accessBits := fs.FileMode(0o044)
 	if mode.IsDir() {
-		needed = 0o011
+		accessBits = 0o011
 	}
 	for _, class := range []fs.FileMode{0o070, 0o007} {
-		if mode&class&needed == 0 {
+		if mode&class&accessBits == 0 {
 			bits |= class
 		}
 	}
@@ -37,8 +37,9 @@ func OwnerOf(info fs.FileInfo) *Owner {
 	return nil
 }
 
-// Take makes o, which may be nil, the owner of a file as far as chown may, and returns the mode that the file may then
-// have: what only the group of o may read is not for another group.
+// Take calls chown to give a file the user and group of o, or failing that only the group. It returns the mode that is
+// safe for the file: mode without its group bits if the group could not be set and others cannot read the file. If o is
+// nil, it does nothing and returns mode.
 func (o *Owner) Take(chown func(user, group int) error, mode fs.FileMode) fs.FileMode {
 	if o != nil && chown(o.User, o.Group) != nil && chown(-1, o.Group) != nil && Withheld(mode)&0o007 != 0 {
 		return mode &^ 0o070

@@ -9,9 +9,10 @@ import (
 	"time"
 )
 
-// Info describes a file that is not on the disk.
+// Info is the [fs.FileInfo] of a file that is not on disk, such as one in an overlay or a revision.
 type Info struct {
 	Path string
+	// Bits is the file mode, including the type.
 	Bits fs.FileMode
 	// Length returns the size, for which a view may have to fetch the file. It is nil for a directory.
 	Length func() int64
@@ -40,7 +41,7 @@ func (i Info) IsDir() bool { return i.Bits.IsDir() }
 // Sys implements [fs.FileInfo].
 func (Info) Sys() any { return nil }
 
-// Open returns the file with a content.
+// Open returns an [fs.File] that reads from content and whose Stat returns i.
 func (i Info) Open(content io.Reader) fs.File { return openFile{io.NopCloser(content), i} }
 
 type openFile struct {
@@ -51,7 +52,7 @@ type openFile struct {
 
 func (f openFile) Stat() (fs.FileInfo, error) { return f.info, nil }
 
-// ID is the same for all paths that lead to one file of a view.
+// ID identifies a file in a view, whichever path leads to it: by device and inode on disk, and by path otherwise.
 type ID struct {
 	device, inode uint64
 	path          string
@@ -62,6 +63,6 @@ func IDOf(info fs.FileInfo) ID {
 	if stat, ok := info.Sys().(*syscall.Stat_t); ok {
 		return ID{device: uint64(stat.Dev), inode: stat.Ino} //nolint:unconvert // it has 32 bits on macOS
 	}
-	own, _ := info.(Info)
-	return ID{path: cmp.Or(own.Path, info.Name())}
+	virtual, _ := info.(Info)
+	return ID{path: cmp.Or(virtual.Path, info.Name())}
 }

@@ -15,18 +15,20 @@ import (
 // File is a file of an [Overlay].
 type File struct {
 	Data []byte
-	// Mode is 0 for that of the file which it replaces, or for that of a plain new file.
+	// Mode is the file mode. If it is 0, the file inherits the mode of the regular file that it replaces, or gets
+	// 0o644.
 	Mode fs.FileMode
 }
 
-// Overlay returns a view in which some files are added or replaced, and those that are nil are deleted. Directories
-// come with their first file, and go with their last one. The paths may lead through links to directories.
+// Overlay returns a view of base in which the given files are added or replaced, or deleted if their value is nil.
+// Missing parent directories are created, and a directory is removed with its last file. The keys of files are absolute
+// paths, and may lead through links to directories.
 func Overlay(base View, files map[string]*File) View {
 	if len(files) == 0 {
 		return base
 	}
 	o := &overlay{base, map[string]*File{}, map[string]map[string]bool{}}
-	linked := map[string]bool{} // directories that stay, because a path leads there through a link
+	linked := map[string]bool{} // directories that are kept even if empty, because a path reaches them through a link
 	for name, file := range files {
 		for dir := path.Dir(name); dir != path.Dir(dir); dir = path.Dir(dir) {
 			if _, err := base.ReadLink(path.Join(WithoutLinks(base, path.Dir(dir)), path.Base(dir))); err == nil {
@@ -45,7 +47,7 @@ func Overlay(base View, files map[string]*File) View {
 	}
 	// Deeper directories come first, so that each one is listed once.
 	for _, dir := range slices.Backward(slices.Sorted(maps.Keys(o.dirs))) {
-		if linked[dir] || len(o.changedIn(dir)) > 0 {
+		if linked[dir] || len(o.overlayEntries(dir)) > 0 {
 			continue
 		}
 		if entries, err := o.ReadDir(dir); err == nil && len(entries) == 0 {
@@ -57,8 +59,8 @@ func Overlay(base View, files map[string]*File) View {
 
 type overlay struct {
 	base  View
-	files map[string]*File
-	dirs  map[string]map[string]bool // above the files, each with its names that lead to one
+	files map[string]*File           // by path with links resolved; nil if deleted
+	dirs  map[string]map[string]bool // each ancestor of files, with its entries that lead to one
 }
 
 func (o *overlay) Lstat(name string) (fs.FileInfo, error) {
@@ -75,6 +77,7 @@ func (o *overlay) Lstat(name string) (fs.FileInfo, error) {
 	}
 }
 
+// info describes file, which the overlay has at name.
 func (o *overlay) info(name string, file *File) Info {
 	mode := file.Mode
 	if old, err := o.base.Lstat(name); mode == 0 && err == nil && old.Mode().IsRegular() {
@@ -113,13 +116,13 @@ func (o *overlay) ReadDir(name string) ([]fs.DirEntry, error) {
 		return entries, err
 	}
 	entries = slices.DeleteFunc(entries, func(e fs.DirEntry) bool { return o.dirs[name][e.Name()] })
-	entries = append(entries, o.changedIn(name)...)
+	entries = append(entries, o.overlayEntries(name)...)
 	slices.SortFunc(entries, func(a, b fs.DirEntry) int { return strings.Compare(a.Name(), b.Name()) })
 	return entries, nil
 }
 
-// changedIn returns the entries of a directory that are, or lead to, files of the overlay, without deleted ones.
-func (o *overlay) changedIn(dir string) (entries []fs.DirEntry) {
+// overlayEntries returns the entries of a directory that are, or lead to, files of the overlay, without deleted ones.
+func (o *overlay) overlayEntries(dir string) (entries []fs.DirEntry) {
 	for base := range o.dirs[dir] {
 		if info, err := o.Lstat(path.Join(dir, base)); err == nil {
 			entries = append(entries, fs.FileInfoToDirEntry(info))

@@ -33,11 +33,11 @@ type View interface {
 	Open(name string) (fs.File, error)
 }
 
-// Disk is the view of the files as they are.
+// Disk is the view of the real file system.
 type Disk struct{}
 
-// readOnly keeps an open from waiting at a named pipe.
-const readOnly = os.O_RDONLY | syscall.O_NONBLOCK
+// readFlags opens a file for reading, without blocking on a named pipe.
+const readFlags = os.O_RDONLY | syscall.O_NONBLOCK
 
 // Lstat implements [View].
 func (Disk) Lstat(name string) (fs.FileInfo, error) { return os.Lstat(name) }
@@ -50,67 +50,68 @@ func (Disk) ReadDir(name string) ([]fs.DirEntry, error) { return os.ReadDir(name
 
 // Open implements [View].
 func (Disk) Open(name string) (fs.File, error) {
-	return os.OpenFile(name, readOnly, 0) //nolint:forbidigo // it only reads
+	return os.OpenFile(name, readFlags, 0) //nolint:forbidigo // it only reads
 }
 
-// Stat describes what a path of the operating system leads to, through any link.
+// Stat is like [os.Stat] in the view v: it follows all links. A relative name starts at the current directory.
 func Stat(v View, name string) (fs.FileInfo, error) {
 	if !filepath.IsAbs(name) {
 		name, _ = filepath.Abs(name) // without a current directory nothing is found
 	}
-	target, err := follow(v, "", name)
+	target, err := resolveLinks(v, "", name)
 	if err != nil {
 		return nil, err
 	}
 	return v.Lstat(target)
 }
 
-// WithoutLinks returns the absolute path of a file without symbolic links. The end of the path need not exist.
+// WithoutLinks returns the absolute path of name in v, with symbolic links resolved. The last elements of the path need
+// not exist.
 func WithoutLinks(v View, name string) string {
 	abs, err := filepath.Abs(name)
 	if err != nil {
 		return name
 	}
-	target, err := follow(v, "", abs)
+	target, err := resolveLinks(v, "", abs)
 	if err != nil {
 		return filepath.Join(WithoutLinks(v, filepath.Dir(abs)), filepath.Base(abs))
 	}
 	return target
 }
 
-// errEscapes has the words of the error of an os.Root, which package os does not export.
+// errEscapes has the same text as the error of an os.Root, which package os does not export.
 var errEscapes = errors.New("path escapes from parent")
 
 // Escapes reports whether a [Root] or an os.Root refused a path that leaves it.
 func Escapes(err error) bool { return err != nil && strings.Contains(err.Error(), errEscapes.Error()) }
 
-// follow returns the absolute path without links that a name leads to. If top is not "", the name starts at that
-// directory and must stay in it, by the rules of an os.Root.
-func follow(v View, top, name string) (string, error) {
-	at, links := top, 8 // as many as an os.Root follows
-	if top == "" {
-		at, links = "/", 40 // as many as Linux follows
+// resolveLinks returns the absolute path that name refers to in v, with all links resolved. If root is not "", name is
+// relative to root and must not escape it, by the rules of an os.Root.
+func resolveLinks(v View, root, name string) (string, error) {
+	resolved, linksLeft := root, 8 // as many as an os.Root follows
+	if root == "" {
+		resolved, linksLeft = "/", 40 // as many as Linux follows
 	}
 	for rest := name; rest != ""; {
 		step, after, isDir := strings.Cut(rest, "/")
-		if top != "" && (step == "" || step == ".." && at == top) {
+		if root != "" && (step == "" || step == ".." && resolved == root) {
 			return "", errEscapes
 		}
 		if rest = strings.TrimLeft(after, "/"); step == "" {
-			at = "/"
+			resolved = "/"
 			continue
 		}
-		next := path.Join(at, step)
+		next := path.Join(resolved, step)
 		info, err := v.Lstat(next)
 		switch {
 		case err != nil:
 			return "", err
 		case info.Mode()&fs.ModeSymlink == 0:
-			if at = next; isDir && !info.IsDir() {
+			if resolved = next; isDir && !info.IsDir() {
 				return "", syscall.ENOTDIR
 			}
 			continue
-		case links == 0:
+		case linksLeft == 0:
 			return "", syscall.ELOOP
 		}
 		target, err := v.ReadLink(next)
@@ -120,7 +121,7 @@ func follow(v View, top, name string) (string, error) {
 		if isDir {
 			target += "/" + rest
 		}
-		rest, links = target, links-1
+		rest, linksLeft = target, linksLeft-1
 	}
-	return at, nil
+	return resolved, nil
 }

@@ -1,4 +1,4 @@
-// Package work runs long loops: on all processors, until a context ends, and with a count that others can watch.
+// Package work runs long loops in parallel, with cancellation and with progress that another goroutine can read.
 //
 //	err := work.Each(ctx, "rendering", len(cells), runtime.GOMAXPROCS(0), func(worker, i int) { ... })
 package work
@@ -9,8 +9,8 @@ import (
 	"sync/atomic"
 )
 
-// Parallel calls do(worker, i) for each i below n, on some workers. Each worker takes batches of neighbors, which share
-// most of their work.
+// Parallel calls do(worker, i) for each i in [0, n) on at most workers goroutines, and waits for them. workers must be
+// positive. Each worker takes batches of consecutive indexes, because neighbors share most of their work.
 func Parallel(n, workers int, do func(worker, i int)) {
 	batch := 1 + n/(16*workers)
 	var end atomic.Int64 // of the last batch that was taken
@@ -30,10 +30,10 @@ func Parallel(n, workers int, do func(worker, i int)) {
 	group.Wait()
 }
 
-// Each is [Parallel] as a phase of the [Progress] of ctx. It makes no more calls after ctx has ended, and then returns
-// its error.
+// Each runs [Parallel] as a phase called name in the [Progress] of ctx. Once ctx is done, it makes no more calls and
+// returns ctx.Err().
 func Each(ctx context.Context, name string, n, workers int, do func(worker, i int)) error {
-	p := begin(ctx, name)
+	p := startPhase(ctx, name)
 	p.total.Store(int64(n))
 	Parallel(n, workers, func(worker, i int) {
 		if ctx.Err() == nil {
@@ -44,10 +44,10 @@ func Each(ctx context.Context, name string, n, workers int, do func(worker, i in
 	return ctx.Err()
 }
 
-// Await returns the result of compute, or the error of ctx as soon as that ends. compute is a phase of the [Progress]
-// of ctx. It must not write files, because it may go on after Await has returned.
+// Await runs compute as a phase called name in the [Progress] of ctx. It returns the result, or ctx.Err() as soon as
+// ctx is done. compute must not write files, because it may keep running after Await has returned.
 func Await[T any](ctx context.Context, name string, compute func() T) (result T, err error) {
-	begin(ctx, name)
+	startPhase(ctx, name)
 	done := make(chan T, 1)
 	go func() { done <- compute() }()
 	select {

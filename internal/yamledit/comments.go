@@ -10,31 +10,32 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// Comment has the comments of an entry or an item, each with its `#`. An empty one is a blank line.
+// Comment holds the comment lines of a map entry or a list item, each with its `#`. An empty string stands for a blank
+// line.
 type Comment struct {
-	// Above and Below have lines of their own. Behind are at the end of its first line.
+	// Above and Below are on lines of their own. Behind is at the end of the first line of the entry or item.
 	Above, Behind, Below []string
 }
 
-// Comments are comments by the spans of their values.
+// Comments maps the span of a value to its comments.
 type Comments map[source.Span]Comment
 
 // Lines returns all lines of the comment.
 func (c Comment) Lines() []string { return slices.Concat(c.Above, c.Behind, c.Below) }
 
-// Without returns the comment without some lines.
+// Without returns c without the lines for which drop returns true.
 func (c Comment) Without(drop func(line string) bool) Comment {
 	rest := func(lines []string) []string { return slices.DeleteFunc(slices.Clone(lines), drop) }
 	return Comment{rest(c.Above), rest(c.Behind), rest(c.Below)}
 }
 
-// Plus returns the comment with those lines of another one that it does not have.
+// Plus returns c with the lines of d that c does not have yet.
 func (c Comment) Plus(d Comment) Comment {
 	d = d.Without(c.Has)
 	return Comment{slices.Concat(c.Above, d.Above), slices.Concat(c.Behind, d.Behind), slices.Concat(c.Below, d.Below)}
 }
 
-// Has reports whether the comment has a line.
+// Has reports whether line is one of the lines of c.
 func (c Comment) Has(line string) bool { return slices.Contains(c.Lines(), line) }
 
 // Comments returns the comments of the document.
@@ -44,19 +45,21 @@ func (d *Document) Comments() Comments {
 	return found
 }
 
+// eachCommented calls visit for each value of d that has comments. The comments at the top of the file are attached to
+// the first member of the root.
 func (d *Document) eachCommented(visit func(*Annotated)) {
 	if d.Root == nil || !strings.Contains(d.File.Text, "#") {
 		return
 	}
-	root := Annotate(d.File.Text, yamltree.Written(d.File))
+	root := Annotate(d.File.Text, yamltree.ParseAsWritten(d.File))
 	if len(root.Members) > 0 { // only members have lines of their own
 		first := root.Members[0]
-		first.Above, first.starts = append(root.Lines(), first.Above...), append(root.starts, first.starts...)
-		root.starts = nil
+		first.Above, first.offsets = append(root.Lines(), first.Above...), append(root.offsets, first.offsets...)
+		root.offsets = nil
 	}
 	var walk func(*Annotated)
 	walk = func(v *Annotated) {
-		if len(v.starts) > 0 {
+		if len(v.offsets) > 0 {
 			visit(v)
 		}
 		for _, inner := range v.Members {
@@ -66,19 +69,19 @@ func (d *Document) eachCommented(visit func(*Annotated)) {
 	walk(root)
 }
 
-// Without returns a document that loses some lines of its comments when it is rewritten or emptied.
+// Without returns a copy of d from which [Document.Rewrite] and [Document.Emptied] delete the comment lines in dropped.
 func (d *Document) Without(dropped Comments) *Document {
 	return &Document{d.File, d.Root, d.raw, dropped}
 }
 
-// erasures returns the splices that take the dropped comments out. They may overlap others.
-func (d *Document) erasures() (out []splice) {
+// commentDeletions returns the splices that delete the comments in d.dropped. They may overlap other splices.
+func (d *Document) commentDeletions() (out []splice) {
 	if len(d.dropped) == 0 {
 		return nil
 	}
-	t := d.lines()
+	t := d.terminatedText()
 	d.eachCommented(func(v *Annotated) {
-		for _, start := range v.starts {
+		for _, start := range v.offsets {
 			switch end := t.nextLine(start); {
 			case !d.dropped[v.Value.Span].Has(strings.TrimSpace(string(t[start:end]))):
 			case t.startsLine(start):
@@ -94,7 +97,7 @@ func (d *Document) erasures() (out []splice) {
 // IsModeline reports whether a comment names a schema for editors.
 func IsModeline(comment string) bool { return strings.Contains(comment, "yaml-language-server:") }
 
-// Notes returns the comments that are for people, in their order.
+// Notes returns the comment lines of d in source order, except for modelines (see [IsModeline]).
 func (d *Document) Notes() []string {
 	isComment := map[string]bool{}
 	for _, c := range d.Comments() {
@@ -127,8 +130,8 @@ func PossibleComments(text string) iter.Seq[string] {
 	}
 }
 
-// Emptied returns the bytes of the file without its data, or nil if no note is left then. Only the comments on the
-// lines of values go with them.
+// Emptied returns the bytes of the file without the lines that hold data. Blank lines and comments on lines of their
+// own are kept. It returns nil if none of the [Document.Notes] would be left.
 func (d *Document) Emptied() []byte {
 	var out []byte
 	notes, hasNotes := d.Notes(), false
@@ -145,8 +148,9 @@ func (d *Document) Emptied() []byte {
 	return out
 }
 
-// annotate adds a comment to a member that stays.
-func (e *editor) annotate(s slot, c Comment) {
+// insertComment inserts the lines of c around the existing member s. If the first line of s cannot take a trailing
+// comment, c.Behind is written above it.
+func (e *editor) insertComment(s slot, c Comment) {
 	if len(c.Lines()) == 0 {
 		return
 	}
@@ -158,11 +162,12 @@ func (e *editor) annotate(s slot, c Comment) {
 	if !oneLine {
 		c.Above, c.Behind = slices.Concat(c.Above, c.Behind), nil
 	}
-	e.headings = append(e.headings, splice{start, start, commentLines(c.Above, e.skipSpaces(start)-start)})
-	e.insert(e.nextLine(s.head)-1, behind(c.Behind))
-	e.insert(e.bottom(s), commentLines(c.Below, e.column(s.head)))
+	e.commentsAbove = append(e.commentsAbove, splice{start, start, commentLines(c.Above, e.skipSpaces(start)-start)})
+	e.insert(e.nextLine(s.head)-1, trailingComment(c.Behind))
+	e.insert(e.slotBottom(s), commentLines(c.Below, e.column(s.head)))
 }
 
+// commentLines returns lines as text, each indented to column.
 func commentLines(lines []string, column int) string {
 	var b strings.Builder
 	for _, line := range lines {
@@ -171,4 +176,7 @@ func commentLines(lines []string, column int) string {
 	return b.String()
 }
 
-func behind(comments []string) string { return strings.TrimRight(" "+strings.Join(comments, " "), " ") }
+// trailingComment joins comments for the end of a line, with a leading space. It returns "" if there are none.
+func trailingComment(comments []string) string {
+	return strings.TrimRight(" "+strings.Join(comments, " "), " ")
+}

@@ -8,34 +8,36 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// editor compares a document with the wanted tree, and collects the splices. It knows each value in three forms:
-// written has aliases, old has what they stand for, and want is the new value.
+// editor compares a document with the wanted tree, and collects the splices. Its methods take a value in three forms:
+// written has aliases as they are in the text, old has them expanded, and want is the new value.
 type editor struct {
 	text
 	printer
 
-	became   map[*yamltree.Node]*yamltree.Node // the new values of the old ones that stay in the text, for aliases
-	splices  []splice
-	headings []splice // comments above members, which follow all else that is inserted there
+	newValues     map[*yamltree.Node]*yamltree.Node // the new value of each old node still in the text, to check aliases
+	splices       []splice
+	commentsAbove []splice // new comments above members; applied after other insertions at the same offset
 }
 
-func (d *Document) splices(want *yamltree.Node, added Comments, c caution) []splice {
-	e := editor{text: d.lines(), printer: printer{c, defaultIndents(), d.Comments(), added}}
-	e.became = map[*yamltree.Node]*yamltree.Node{}
+// computeSplices returns the edits that give d the data of want and the comments in added. If the root cannot be edited
+// member by member, one splice replaces all of it.
+func (d *Document) computeSplices(want *yamltree.Node, added Comments, mode safeMode) []splice {
+	e := editor{text: d.terminatedText(), printer: printer{mode, defaultIndents(), d.Comments(), added}}
+	e.newValues = map[*yamltree.Node]*yamltree.Node{}
 	want = orEmpty(want)
 	start, end := len(e.text), len(e.text)
 	if d.Root != nil {
-		written := yamltree.Written(d.File)
+		written := yamltree.ParseAsWritten(d.File)
 		e.learnIndents(written)
-		if e.collection(written, d.Root, want) {
-			return append(e.splices, e.headings...)
+		if e.editCollection(written, d.Root, want) {
+			return append(e.splices, e.commentsAbove...)
 		}
 		start, end = written.Span.Start, e.nextLine(written.Span.End)
 	}
-	if needsLines(want) {
-		return []splice{{start, end, e.block(members(want), 0)}}
+	if needsBlockStyle(want) {
+		return []splice{{start, end, e.blockText(members(want), 0)}}
 	}
-	first, rest := e.value(member{Value: want}, 0, defaultIndent)
+	first, rest := e.valueText(member{Value: want}, 0, defaultIndent)
 	return []splice{{start, end, first[1:] + "\n" + rest}}
 }
 
@@ -47,60 +49,63 @@ func (e *editor) replace(start, end int, text string) {
 
 func (e *editor) insert(at int, text string) { e.replace(at, at, text) }
 
-// same reports whether two values mean the same. Quotes matter for `$unset` and `${name}`.
-func same(a, b *yamltree.Node) bool {
+// sameMeaning is like [yamltree.Equal], but a string that starts with `$` must also be plain in both or in neither,
+// because quotes matter for `$unset` and `${name}`.
+func sameMeaning(a, b *yamltree.Node) bool {
 	return yamltree.Equal(a, b) &&
 		(!strings.HasPrefix(a.Value, "$") || (a.Style == yamltree.Plain) == (b.Style == yamltree.Plain))
 }
 
-// member edits a member that stays.
-func (e *editor) member(s slot, old *yamltree.Node, want member) {
+// editMember edits the existing member s, whose expanded value is old, so that it has the key and the value of want.
+func (e *editor) editMember(s slot, old *yamltree.Node, want member) {
 	if s.Key != nil && s.Key.Name != want.Key.Name {
 		e.replace(s.Key.Span.Start, s.Key.Span.End, KeyText(want.Key, s.flow))
 	}
 	var done bool
 	switch {
 	case isAlias(s.Value):
-		done = same(e.became[old], want.Value)
+		done = sameMeaning(e.newValues[old], want.Value)
 	case old.Kind == yamltree.Scalar:
-		unended := isBlockScalar(old) && old.Span.End == len(old.Span.File.Text) // a line after it changes its value
-		done = same(old, want.Value) && (!e.quotes || !unended)
-	case !s.flow && outgrows(s.Value, old, want.Value):
+		endsAtEOF := isBlockScalar(old) && old.Span.End == len(old.Span.File.Text) // a line after it changes its value
+		done = sameMeaning(old, want.Value) && (!e.quoteBlocks || !endsAtEOF)
+	case !s.flow && outgrowsLine(s.Value, old, want.Value):
 	default:
-		done = e.collection(s.Value, old, want.Value)
+		done = e.editCollection(s.Value, old, want.Value)
 	}
 	if !isAlias(s.Value) {
-		e.became[old] = want.Value
+		e.newValues[old] = want.Value
 	}
 	if !done {
 		e.overwrite(s, want)
 	}
-	if !s.flow || s.alone {
+	if !s.flow || s.ownLines {
 		e.addComments(s, want.Value, done)
 	}
 }
 
-// addComments gives a member the new comments of its value, and of those in it that have no line of their own.
-func (e *editor) addComments(s slot, want *yamltree.Node, stays bool) {
-	bracketed := stays && inBrackets(s.Value) && !e.hasOwnLines(s.Value) || !stays && !needsLines(want)
-	e.annotate(s, gather(want, bracketed, e.added).Without(gather(s.Value, bracketed, e.own).Has))
+// addComments inserts at s the comments that e.added has for want, unless s already has them. That includes the
+// comments of nested values that have no line of their own. editedInPlace is false if the value of s was overwritten.
+func (e *editor) addComments(s slot, want *yamltree.Node, editedInPlace bool) {
+	bracketed := editedInPlace && inBrackets(s.Value) && !e.hasOwnLines(s.Value) || !editedInPlace && !needsBlockStyle(want)
+	e.insertComment(s, gatherComments(want, bracketed, e.added).Without(gatherComments(s.Value, bracketed, e.existing).Has))
 }
 
-// collection edits the members of a map or a list. It returns false if the value must be written anew.
-func (e *editor) collection(written, old, want *yamltree.Node) bool {
-	if old.Kind == want.Kind && written.Size() == 1 && want.Size() > 1 && !needsLines(want) {
+// editCollection edits a map or a list member by member. It returns false if the caller must overwrite the whole value
+// instead.
+func (e *editor) editCollection(written, old, want *yamltree.Node) bool {
+	if old.Kind == want.Kind && written.Size() == 1 && want.Size() > 1 && !needsBlockStyle(want) {
 		e.insert(written.Span.Start+1, flowMembers(members(want)))
 		return true
 	}
 	if old.Kind != want.Kind || old.Size() == 1 || want.Size() == 1 {
-		return same(old, want)
+		return sameMeaning(old, want)
 	}
 	slots := e.slots(written)
-	p := pairing{stays: make([]bool, len(slots)), before: make([][]member, len(slots)+1)}
+	p := editPlan{kept: make([]bool, len(slots)), inserts: make([][]member, len(slots)+1)}
 	if old.Kind == yamltree.Map {
-		e.entries(slots, old, want, p)
+		e.matchEntries(slots, old, want, p)
 	} else {
-		e.items(slots, old, want, p)
+		e.matchItems(slots, old, want, p)
 	}
 	switch {
 	case inBrackets(written) && e.hasOwnLines(written):
@@ -113,19 +118,20 @@ func (e *editor) collection(written, old, want *yamltree.Node) bool {
 	return true
 }
 
-// pairing says which slots stay, and which new members come before each slot and at the end. New members follow a slot
-// that stays, or are the first.
-type pairing struct {
-	stays  []bool
-	before [][]member
+// editPlan records which slots of a map or a list are kept, and where new members are inserted. New members follow a
+// kept slot, or come first.
+type editPlan struct {
+	kept    []bool     // by slot
+	inserts [][]member // the new members before each slot; the last element is for the end
 }
 
-// entries pairs entries by their keys. The order of the old ones stays.
-func (e *editor) entries(slots []slot, old, want *yamltree.Node, p pairing) {
+// matchEntries matches the entries of want with slots by key name, or by key span if the key was renamed. It edits the
+// matched slots and fills in p. Existing entries keep their order.
+func (e *editor) matchEntries(slots []slot, old, want *yamltree.Node, p editPlan) {
 	byName, bySpan := map[string]int{}, map[source.Span]int{}
 	for i, s := range slots {
 		byName[s.Key.Name], bySpan[s.Key.Span] = i, i
-		p.stays[i] = s.Key.Span.Text() == "<<" && !e.noMerges
+		p.kept[i] = s.Key.Span.Text() == "<<" && !e.expandMerges
 	}
 	values := map[string]*yamltree.Node{}
 	for _, m := range old.Entries {
@@ -139,50 +145,52 @@ func (e *editor) entries(slots []slot, old, want *yamltree.Node, p pairing) {
 		}
 		switch {
 		case ok:
-			wanted[i], p.stays[i], next = m, true, i+1
-		case !e.noMerges && e.inherits(values[m.Key.Name], m.Value):
+			wanted[i], p.kept[i], next = m, true, i+1
+		case !e.expandMerges && e.mergeKeyProvides(values[m.Key.Name], m.Value):
 			next = byName["<<"] + 1
 		default:
-			p.before[next] = append(p.before[next], m)
+			p.inserts[next] = append(p.inserts[next], m)
 		}
 	}
 	for i, s := range slots {
 		if wanted[i].Value != nil {
-			e.member(s, values[s.Key.Name], wanted[i])
+			e.editMember(s, values[s.Key.Name], wanted[i])
 		}
 	}
 }
 
-// inherits reports whether a `<<` gives the wanted value. old is what it gave before, or nil.
-func (e *editor) inherits(old, want *yamltree.Node) bool {
-	if now := e.became[old]; now != nil {
+// mergeKeyProvides reports whether the merge key (`<<`) supplies the value want after the edit. old is the value that
+// it supplied before, or nil.
+func (e *editor) mergeKeyProvides(old, want *yamltree.Node) bool {
+	if now := e.newValues[old]; now != nil {
 		old = now
 	}
-	return same(old, want)
+	return sameMeaning(old, want)
 }
 
-// items pairs items by their spans.
-func (e *editor) items(slots []slot, old, want *yamltree.Node, p pairing) {
-	places := map[source.Span][]int{}
+// matchItems matches the items of want with slots by span, in order. It edits the matched slots and fills in p.
+func (e *editor) matchItems(slots []slot, old, want *yamltree.Node, p editPlan) {
+	indexesBySpan := map[source.Span][]int{}
 	for i, item := range old.Items {
-		places[item.Span] = append(places[item.Span], i)
+		indexesBySpan[item.Span] = append(indexesBySpan[item.Span], i)
 	}
 	next := 0
 	for _, m := range members(want) {
-		all := places[m.Value.Span]
+		all := indexesBySpan[m.Value.Span]
 		at, _ := slices.BinarySearch(all, next)
 		if at == len(all) {
-			p.before[next] = append(p.before[next], m)
+			p.inserts[next] = append(p.inserts[next], m)
 			continue
 		}
 		i := all[at]
-		p.stays[i], next = true, i+1
-		e.member(slots[i], old.Items[i], m)
+		p.kept[i], next = true, i+1
+		e.editMember(slots[i], old.Items[i], m)
 	}
 }
 
-// outgrows reports whether a value in brackets on one line gets more members than fit there.
-func outgrows(written, old, want *yamltree.Node) bool {
+// outgrowsLine reports whether written, a one-line value in brackets without anchors and aliases, gains members and is
+// then too long for one line.
+func outgrowsLine(written, old, want *yamltree.Node) bool {
 	return want.Size() > old.Size() && inBrackets(written) && !strings.ContainsAny(written.Span.Text(), "\n&*") &&
-		isLong(want)
+		tooLongForLine(want)
 }

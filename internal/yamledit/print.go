@@ -9,10 +9,10 @@ import (
 
 // printer writes new values in the style of a document.
 type printer struct {
-	caution
+	safeMode
 
-	indents    map[yamltree.Kind]int // how much deeper than its key a map or a list stands
-	own, added Comments
+	indents         map[yamltree.Kind]int // the indentation of a block map or list, relative to its key
+	existing, added Comments
 }
 
 const defaultIndent = 2
@@ -23,10 +23,10 @@ func defaultIndents() map[yamltree.Kind]int {
 
 // Print returns the text of a new file with the members of a map or a list.
 func Print(n *yamltree.Node, comments Comments) string {
-	return (&printer{indents: defaultIndents(), added: comments}).block(members(n), 0)
+	return (&printer{indents: defaultIndents(), added: comments}).blockText(members(n), 0)
 }
 
-// learnIndents takes the indentation of the last map and the last list below a key.
+// learnIndents sets e.indents from the last block map and the last block list in written that are the value of a key.
 func (e *editor) learnIndents(written *yamltree.Node) {
 	written.Walk(func(n *yamltree.Node) {
 		for _, m := range n.Entries {
@@ -42,29 +42,32 @@ func spaces(n int) string { return strings.Repeat(" ", max(n, 0)) }
 // isBlock reports whether a value is a map or a list with members and without brackets.
 func isBlock(n *yamltree.Node) bool { return n.Size() > 1 && !inBrackets(n) }
 
-// needsLines reports whether a new value gets a line for each member. Brackets stay, unless they were empty or would
-// hold too much.
-func needsLines(n *yamltree.Node) bool {
+// needsBlockStyle reports whether the new value n is a map or a list to be written with a line for each member. A value
+// that was in brackets keeps them, unless they were empty, one of its scalars is not safe in brackets, or it is too
+// long for one line.
+func needsBlockStyle(n *yamltree.Node) bool {
 	needs := !inBrackets(n) || strings.Trim(n.Span.Text(), "[]{} ") == ""
 	if !needs {
-		n.Walk(func(n *yamltree.Node) { needs = needs || !fitsBrackets(n.Value, n.Style) })
+		n.Walk(func(n *yamltree.Node) { needs = needs || !safeInBrackets(n.Value, n.Style) })
 	}
-	return n.Size() > 1 && (needs || isLong(n))
+	return n.Size() > 1 && (needs || tooLongForLine(n))
 }
 
-// isLong reports whether a value is too much for one line.
-func isLong(n *yamltree.Node) bool {
-	const most = 100
-	return n.Size() > most || len(Flow(n)) > most
+// tooLongForLine reports whether n takes more than 100 bytes in flow style.
+func tooLongForLine(n *yamltree.Node) bool {
+	const maxLength = 100
+	return n.Size() > maxLength || len(Flow(n)) > maxLength
 }
 
-func fitsBrackets(value string, style yamltree.Style) bool {
+// safeInBrackets reports whether a scalar with this value can keep its style between brackets.
+func safeInBrackets(value string, style yamltree.Style) bool {
 	return style == yamltree.SingleQuoted || style == yamltree.DoubleQuoted ||
 		style == yamltree.Plain && !strings.ContainsAny(value, ",[]{}?") && !strings.HasPrefix(value, ":")
 }
 
-// gather returns the comments of a value. One in brackets has those of its members too.
-func gather(n *yamltree.Node, bracketed bool, from Comments) Comment {
+// gatherComments returns the comments that from has for n. If bracketed is true, it includes those of all values nested
+// in n.
+func gatherComments(n *yamltree.Node, bracketed bool, from Comments) Comment {
 	c := from[n.Span]
 	if bracketed && len(from) > 0 {
 		n.Walk(func(n *yamltree.Node) { c = c.Plus(from[n.Span]) })
@@ -72,41 +75,42 @@ func gather(n *yamltree.Node, bracketed bool, from Comments) Comment {
 	return c
 }
 
-// block returns the lines of members that start at a column.
-func (p *printer) block(all []member, column int) string {
+// blockText returns the members in all in block style, indented to column, with their comments.
+func (p *printer) blockText(all []member, column int) string {
 	var b strings.Builder
 	for _, m := range all {
-		inline := !needsLines(m.Value)
-		c := gather(m.Value, inline, p.own).Plus(gather(m.Value, inline, p.added))
+		inline := !needsBlockStyle(m.Value)
+		c := gatherComments(m.Value, inline, p.existing).Plus(gatherComments(m.Value, inline, p.added))
 		head := "-"
 		if m.Key != nil {
 			head = KeyText(m.Key, false) + ":"
 		}
-		first, rest := p.value(m, column, column+defaultIndent)
+		first, rest := p.valueText(m, column, column+defaultIndent)
 		for m.Key == nil && strings.HasPrefix(first, " #") { // the comments of its first member go above the dash
 			c.Above = append(c.Above, first[1:])
 			first, rest, _ = strings.Cut(rest, "\n")
 			first = " " + strings.TrimLeft(first, " ")
 		}
-		b.WriteString(commentLines(c.Above, column) + spaces(column) + head + first + behind(c.Behind) + "\n" + rest)
+		b.WriteString(commentLines(c.Above, column) + spaces(column) + head + first + trailingComment(c.Behind) + "\n" + rest)
 		b.WriteString(commentLines(c.Below, column))
 	}
 	return b.String()
 }
 
-// value returns what follows the colon or dash of a member at a column: the rest of its line, and more lines. Those of
-// a block scalar start at textColumn.
-func (p *printer) value(m member, column, textColumn int) (first, rest string) {
+// valueText returns the text after the colon or dash of m, a member that starts at column. first is the remainder of
+// that line, with a leading space unless it is empty, and rest holds the following lines. The lines of a block scalar
+// are indented to textColumn.
+func (p *printer) valueText(m member, column, textColumn int) (first, rest string) {
 	n := m.Value
 	switch {
-	case needsLines(n) && m.Key != nil:
-		return "", p.block(members(n), column+p.indents[n.Kind])
-	case needsLines(n):
-		first, rest, _ = strings.Cut(p.block(members(n), column+len("- ")), "\n")
+	case needsBlockStyle(n) && m.Key != nil:
+		return "", p.blockText(members(n), column+p.indents[n.Kind])
+	case needsBlockStyle(n):
+		first, rest, _ = strings.Cut(p.blockText(members(n), column+len("- ")), "\n")
 		return " " + strings.TrimLeft(first, " "), rest
 	case n.IsNull() && n.Value == "" && m.Key != nil:
 		return "", ""
-	case n.Kind != yamltree.Scalar || p.quotes && n.Style != yamltree.Plain:
+	case n.Kind != yamltree.Scalar || p.quoteBlocks && n.Style != yamltree.Plain:
 		return " " + Flow(n), ""
 	}
 	first, rest, _ = strings.Cut(scalarText(n), "\n")
@@ -120,10 +124,10 @@ func (p *printer) value(m member, column, textColumn int) (first, rest string) {
 	return " " + first, b.String()
 }
 
-// Flow returns a value as it is written in brackets.
+// Flow returns n in flow style, on one line, as it is written between brackets.
 func Flow(n *yamltree.Node) string {
 	if n.Kind == yamltree.Scalar {
-		if !fitsBrackets(n.Value, n.Style) {
+		if !safeInBrackets(n.Value, n.Style) {
 			n = yamltree.NewString(n.Value, yamltree.DoubleQuoted, n.Span)
 		}
 		return strings.TrimSuffix(string(yamltree.Append(nil, n)), "\n")
@@ -141,6 +145,7 @@ func Flow(n *yamltree.Node) string {
 	return "[" + inside + "]"
 }
 
+// flowMembers returns the members in all in flow style, separated by commas, without the enclosing brackets.
 func flowMembers(all []member) string {
 	texts := make([]string, len(all))
 	for i, m := range all {
@@ -151,7 +156,7 @@ func flowMembers(all []member) string {
 	return strings.Join(texts, ", ")
 }
 
-// KeyText returns a key as it is written in a block, or in brackets.
+// KeyText returns the YAML text of k, for a map in brackets if inFlow is true, and for a block map otherwise.
 func KeyText(k *yamltree.Key, inFlow bool) string {
 	n := yamltree.NewScalar(k.Name, k.Type, k.Style, source.Span{})
 	if inFlow || k.Style != yamltree.Plain {
@@ -160,10 +165,11 @@ func KeyText(k *yamltree.Key, inFlow bool) string {
 	return strings.TrimSuffix(string(yamltree.Append(nil, n)), "\n")
 }
 
-// scalarText returns the lines of a scalar. Those of a block have one indent.
+// scalarText returns the YAML text of the scalar n, with a final line break. The lines of a block scalar are indented
+// by defaultIndent. A folded block keeps its source text if that still parses to the same value.
 func scalarText(n *yamltree.Node) string {
 	if n.Style == yamltree.Folded {
-		text := refold(n.Span.Text())
+		text := reindentFolded(n.Span.Text())
 		if again, _ := yamltree.Parse(source.New("", []byte("- "+text))); len(again.List()) == 1 &&
 			yamltree.Equal(again.Items[0], n) {
 			return text
@@ -172,8 +178,9 @@ func scalarText(n *yamltree.Node) string {
 	return string(yamltree.Append(nil, n))
 }
 
-// refold returns the text of a folded block with one indent, and without the comment of its first line.
-func refold(text string) string {
+// reindentFolded returns the source text of a folded block scalar indented by defaultIndent, and without the comment on
+// its header line.
+func reindentFolded(text string) string {
 	header, body, _ := strings.Cut(text, "\n")
 	header, _, _ = strings.Cut(header, "#")
 	pad := "\n" + body[:len(body)-len(strings.TrimLeft(body, " "))]

@@ -16,44 +16,46 @@ type Annotated struct {
 	// Flow is true for a map or a list in brackets, and Gap for a value after a blank line.
 	Flow, Gap bool
 
-	starts []int // of its comments in the text
+	offsets []int // the offset of each comment in the text
 }
 
-// Annotate finds the comments of a tree in its text, which may be empty. Those before the first key belong to the root.
-// The comments inside a value stay with its anchor, and are not repeated for an alias.
+// Annotate attaches the comments in text to the values of tree, which was parsed from it. text may be empty. Comments
+// before the first key belong to the root. Comments inside an anchored value are not repeated for its aliases.
 func Annotate(text string, tree *yamltree.Node) *Annotated {
 	top := &Annotated{}
-	r := &reader{text: text, last: top}
+	r := &commentReader{text: text, last: top}
 	r.advance(tree.Span.Start, top)
 	root := r.value(member{Value: tree})
 	r.advance(len(text), nil)
-	root.Above, root.starts = append(top.Lines(), root.Above...), append(top.starts, root.starts...)
+	root.Above, root.offsets = append(top.Lines(), root.Above...), append(top.offsets, root.offsets...)
 	return root
 }
 
-// reader goes through a text from value to value. Comments are what it finds between them.
-type reader struct {
+// commentReader scans a text from one value to the next, and collects the comments between them.
+type commentReader struct {
 	text string
-	end  int        // of what was read
-	last *Annotated // what was read last
+	end  int        // the offset up to which the text is read
+	last *Annotated // the value that was read last
 }
 
-func (r *reader) value(m member) *Annotated {
+// value returns m and its nested members with their comments.
+func (r *commentReader) value(m member) *Annotated {
 	n, v := m.Value, &Annotated{Entry: m, Flow: inBrackets(m.Value)}
 	if m.Key != nil && r.advance(m.Key.Span.Start, v) {
 		r.end = m.Key.Span.End
 	}
-	// The comments between a key and its block belong to the first member. An alias has the place of its anchor.
-	isHere := (m.Key == nil || v.isClosed()) && r.advance(n.Span.Start, v)
+	// The comments between a key and its block belong to the first member. The span of an alias points to its anchor,
+	// which is already read.
+	isUnread := (m.Key == nil || v.hasExplicitEnd()) && r.advance(n.Span.Start, v)
 	for _, inner := range members(n) {
 		v.Members = append(v.Members, r.value(inner))
 	}
-	if !isHere || !v.isClosed() {
+	if !isUnread || !v.hasExplicitEnd() {
 		return v
 	}
 	if isBlockScalar(n) {
 		header, _, _ := strings.Cut(n.Span.Text(), "\n")
-		v.take(&v.Behind, header, n.Span.Start)
+		v.recordComment(&v.Behind, header, n.Span.Start)
 	} else if v.Flow {
 		r.advance(n.Span.End, nil)
 	}
@@ -61,29 +63,30 @@ func (r *reader) value(m member) *Annotated {
 	return v
 }
 
-// isClosed reports whether the text shows where the value ends: it is a scalar, or has brackets.
-func (v *Annotated) isClosed() bool {
+// hasExplicitEnd reports whether the text shows where the value ends: it is a scalar, or has brackets.
+func (v *Annotated) hasExplicitEnd() bool {
 	return v.Flow || v.Value != nil && v.Value.Kind == yamltree.Scalar
 }
 
-// advance reads the comments up to the start of the next value, which is nil at an end. It returns false for a place
-// that was read before.
-func (r *reader) advance(start int, next *Annotated) bool {
+// advance reads the comments between r.end and the offset start, and divides them between r.last and next, the value at
+// start. next is nil at the end of the text or of a value in brackets. advance returns false if start is already read
+// or is outside the text.
+func (r *commentReader) advance(start int, next *Annotated) bool {
 	if start < r.end || start > len(r.text) {
 		return false
 	}
 	lines := strings.Split(r.text[r.end:start], "\n")
-	r.last.take(&r.last.Behind, lines[0], r.end)
+	r.last.recordComment(&r.last.Behind, lines[0], r.end)
 	at, lines := r.end+len(lines[0])+1, lines[1:]
-	own := len(lines)
+	trailing := len(lines)
 	if next != nil && next != r.last {
-		own = r.trailing(lines)
+		trailing = r.countTrailing(lines)
 	}
 	for i, line := range lines {
-		if i < own {
-			r.last.take(&r.last.Below, line, at)
+		if i < trailing {
+			r.last.recordComment(&r.last.Below, line, at)
 		} else {
-			next.take(&next.Above, line, at)
+			next.recordComment(&next.Above, line, at)
 			next.Gap = next.Gap || i < len(lines)-1 && strings.TrimSpace(line) == ""
 		}
 		at += len(line) + 1
@@ -92,27 +95,28 @@ func (r *reader) advance(start int, next *Annotated) bool {
 	return true
 }
 
-// take adds the comment of a line without scalars, if it has one. at is the offset of the line.
-func (v *Annotated) take(comments *[]string, line string, at int) {
+// recordComment appends the comment in line, if there is one, to comments, and records its offset in v. line must not
+// contain a scalar, and starts at the offset at.
+func (v *Annotated) recordComment(comments *[]string, line string, at int) {
 	if i := strings.IndexByte(line, '#'); i >= 0 {
-		*comments, v.starts = append(*comments, strings.TrimSpace(line[i:])), append(v.starts, at+i)
+		*comments, v.offsets = append(*comments, strings.TrimSpace(line[i:])), append(v.offsets, at+i)
 	}
 }
 
-// trailing returns how many of the lines between two values belong to the first: comments that are indented more than
-// the second, and those that follow the first at once and end with a blank line. The last line is what stands before
-// the second value on its line.
-func (r *reader) trailing(lines []string) int {
-	own, attached := 0, true
-	if !r.last.isClosed() { // the second is inside the first
+// countTrailing returns how many of the lines between r.last and the next value belong to r.last: comments that are
+// indented deeper than the next value, and comments that directly follow r.last and end with a blank line. The last
+// element of lines is the text before the next value on its own line.
+func (r *commentReader) countTrailing(lines []string) int {
+	count, attached := 0, true
+	if !r.last.hasExplicitEnd() { // the second is inside the first
 		return 0
 	}
 	for i := range len(lines) - 1 {
 		if strings.TrimSpace(lines[i]) == "" && attached {
-			own, attached = i, false
+			count, attached = i, false
 		} else if strings.IndexByte(lines[i], '#') > len(lines[len(lines)-1]) {
-			own = i + 1
+			count = i + 1
 		}
 	}
-	return own
+	return count
 }

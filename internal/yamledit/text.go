@@ -24,30 +24,30 @@ func members(n *yamltree.Node) []member {
 	return out
 }
 
-// slot is a member as it is written, with its place.
+// slot is an existing member of a map or a list, with its position in the text.
 type slot struct {
 	member
 
-	head  int  // where its key, its dash or, in brackets, the item starts
-	flow  bool // it stands in brackets
-	alone bool // there, each member has lines of its own
+	head     int  // the offset of its key or dash, or of the item itself in brackets
+	flow     bool // its map or list is in brackets
+	ownLines bool // in those brackets, each member has its own lines
 }
 
-// slots returns the members of a map or a list of the text.
+// slots returns the members of n, a map or a list in t, with their positions.
 func (t text) slots(n *yamltree.Node) []slot {
 	all := members(n)
 	out := make([]slot, len(all))
 	at, flow := n.Span.Start, inBrackets(n)
 	for i, m := range all {
-		if at = t.skip(at); flow {
-			at = t.skip(at + 1) // past the bracket or the comma
+		if at = t.skipBlanks(at); flow {
+			at = t.skipBlanks(at + 1) // past the bracket or the comma
 		}
 		out[i], at = slot{member: m, head: at, flow: flow}, m.Value.Span.End
 	}
 	if flow &&
-		!slices.ContainsFunc(out, func(s slot) bool { return !t.startsLine(s.head) || !t.has(t.pastComma(s), "#\n") }) {
+		!slices.ContainsFunc(out, func(s slot) bool { return !t.startsLine(s.head) || !t.nextIsOneOf(t.endWithComma(s), "#\n") }) {
 		for i := range out {
-			out[i].alone = true
+			out[i].ownLines = true
 		}
 	}
 	return out
@@ -66,7 +66,8 @@ func isBlockScalar(n *yamltree.Node) bool {
 	return n.Style == yamltree.Literal || n.Style == yamltree.Folded
 }
 
-func (t text) skip(at int) int { return yamltree.SkipBlanks(string(t), min(at, len(t))) }
+// skipBlanks returns the first offset from at on that is neither white space nor in a comment.
+func (t text) skipBlanks(at int) int { return yamltree.SkipBlanks(string(t), min(at, len(t))) }
 
 func (t text) skipSpaces(at int) int { return len(t) - len(strings.TrimLeft(string(t[at:]), " \t")) }
 
@@ -77,42 +78,43 @@ func (t text) nextLine(at int) int { return at + strings.IndexByte(string(t[at:]
 
 func (t text) column(at int) int { return at - t.lineStart(at) }
 
-// startsLine reports whether only spaces stand before an offset in its line.
+// startsLine reports whether at is the first offset in its line after the indentation.
 func (t text) startsLine(at int) bool { return t.skipSpaces(t.lineStart(at)) == at }
 
-// has reports whether the next character after spaces is one of some.
-func (t text) has(at int, characters string) bool {
+// nextIsOneOf reports whether the first byte from at on that is not a space or a tab is one of characters.
+func (t text) nextIsOneOf(at int, characters string) bool {
 	at = t.skipSpaces(at)
 	return at < len(t) && strings.IndexByte(characters, t[at]) >= 0
 }
 
-// opening returns the offset after the colon or dash of a slot, and after the anchor of its value.
-func (t text) opening(s slot) int {
+// valueStart returns the offset after the colon or dash of s, and after the anchor of its value if it has one.
+func (t text) valueStart(s slot) int {
 	at := s.head
 	if s.Key != nil {
-		at = t.skip(s.Key.Span.End)
+		at = t.skipBlanks(s.Key.Span.End)
 	}
 	if s.Key != nil || !s.flow {
 		at = min(at+1, len(t))
 	}
-	if t.has(at, "&") {
+	if t.nextIsOneOf(at, "&") {
 		at = t.skipSpaces(at)
 		at += strings.IndexAny(string(t[at:]), " \t\n,]}")
 	}
 	return at
 }
 
-// top returns the start of the comment lines right above a slot, or of its own line. They start at floor or later.
-func (t text) top(s slot, floor int) int {
+// slotTop returns the offset of the comment lines directly above s, or of the line of s if there are none. It ignores
+// comment lines before the offset floor.
+func (t text) slotTop(s slot, floor int) int {
 	at := t.lineStart(s.head)
-	for at > floor && t.has(t.lineStart(at-1), "#") {
+	for at > floor && t.nextIsOneOf(t.lineStart(at-1), "#") {
 		at = t.lineStart(at - 1)
 	}
 	return at
 }
 
-// bottom returns the start of the line after a slot. Comments below it that are indented deeper belong to it.
-func (t text) bottom(s slot) int {
+// slotBottom returns the offset of the first line after s. Comments below s that are indented deeper belong to s.
+func (t text) slotBottom(s slot) int {
 	last := s.Value
 	for len(last.Entries)+len(last.Items) > 0 {
 		all := members(last)
@@ -124,18 +126,18 @@ func (t text) bottom(s slot) int {
 			at = t.nextLine(at)
 		}
 	}
-	for t.has(at, "#") && t.skipSpaces(at)-at > t.column(s.head) {
+	for t.nextIsOneOf(at, "#") && t.skipSpaces(at)-at > t.column(s.head) {
 		at = t.nextLine(at)
 	}
 	return at
 }
 
 // hasOwnLines reports whether each member of a value in brackets has lines of its own.
-func (t text) hasOwnLines(n *yamltree.Node) bool { return n.Size() > 1 && t.slots(n)[0].alone }
+func (t text) hasOwnLines(n *yamltree.Node) bool { return n.Size() > 1 && t.slots(n)[0].ownLines }
 
-// pastComma returns the end of a slot in brackets, with the comma that follows it on its line.
-func (t text) pastComma(s slot) int {
-	if t.has(s.Value.Span.End, ",") {
+// endWithComma returns the end of a slot in brackets, with the comma that follows it on its line.
+func (t text) endWithComma(s slot) int {
+	if t.nextIsOneOf(s.Value.Span.End, ",") {
 		return t.skipSpaces(s.Value.Span.End) + 1
 	}
 	return s.Value.Span.End

@@ -7,7 +7,7 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// Keys returns the path of some keys, each below the one before.
+// Keys returns the path that consists of the given map keys. For example, Keys("os", "hostname") is `os.hostname`.
 func Keys(names ...string) yamltree.Path {
 	var p yamltree.Path
 	for _, name := range names {
@@ -16,7 +16,8 @@ func Keys(names ...string) yamltree.Path {
 	return p
 }
 
-// newSpan returns a span that no other node has. A map or a list is written in the style of the text of its span.
+// newSpan returns a unique span whose text is style. A map or a list is printed in the style of the text of its span:
+// "[...]" selects brackets, and "" selects block style.
 func newSpan(style string) source.Span { return (&source.File{Text: style}).Span(0, len(style)) }
 
 // String makes a string, which has quotes only if it needs them.
@@ -24,7 +25,7 @@ func String(value string) *yamltree.Node {
 	return yamltree.NewString(value, yamltree.Plain, newSpan(""))
 }
 
-// Value parses a text, which must be YAML. Its maps and lists keep their brackets.
+// Value parses yaml, which must be valid. Its maps and lists keep their brackets when they are printed.
 func Value(yaml string) *yamltree.Node {
 	n, _ := yamltree.Parse(source.New("", []byte(yaml)))
 	return n
@@ -41,7 +42,8 @@ func Entry(key string, value *yamltree.Node) yamltree.Entry {
 	return yamltree.Entry{Key: &yamltree.Key{Name: key, Style: String(key).Style}, Value: value}
 }
 
-// Inline returns a map or a list that is written in brackets, unless one of its values would need quotes there.
+// Inline returns a copy of the map or list n that is printed in brackets, unless one of its values would need quotes
+// there or it is too long for one line.
 func Inline(n *yamltree.Node) *yamltree.Node {
 	out := *n
 	if out.Span = newSpan("[...]"); n.Kind == yamltree.Map {
@@ -50,6 +52,7 @@ func Inline(n *yamltree.Node) *yamltree.Node {
 	return &out
 }
 
+// orEmpty returns n, or an empty map if n is nil or null.
 func orEmpty(n *yamltree.Node) *yamltree.Node {
 	if n.IsNull() {
 		return yamltree.NewMap(nil, newSpan(""))
@@ -57,8 +60,8 @@ func orEmpty(n *yamltree.Node) *yamltree.Node {
 	return n
 }
 
-// With returns a tree with another value at a path. Missing keys are added at the end of their maps; the items on the
-// path must exist. A nil value removes the key or the item.
+// With returns a copy of root in which the path at leads to value. Missing keys are added at the end of their maps; the
+// items on the path must exist. A nil value removes the key or the item.
 func With(root *yamltree.Node, at yamltree.Path, value *yamltree.Node) *yamltree.Node {
 	if len(at) == 0 {
 		return value
@@ -81,18 +84,18 @@ func With(root *yamltree.Node, at yamltree.Path, value *yamltree.Node) *yamltree
 	return yamltree.NewMap(entries, root.Span)
 }
 
-// WithItems returns a list with more items at a position.
+// WithItems returns a copy of list with items inserted at the index at.
 func WithItems(list *yamltree.Node, at int, items ...*yamltree.Node) *yamltree.Node {
 	return yamltree.NewList(slices.Insert(slices.Clone(list.Items), at, items...), list.Span)
 }
 
-// WithEntry returns a map with another entry at a position.
+// WithEntry returns a copy of the map m with e inserted at the index at.
 func WithEntry(m *yamltree.Node, at int, e yamltree.Entry) *yamltree.Node {
 	m = orEmpty(m)
 	return yamltree.NewMap(slices.Insert(slices.Clone(m.Entries), at, e), m.Span)
 }
 
-// WithKey returns a map in which a key has another name, if the map has that key.
+// WithKey returns a copy of the map m with the key old renamed to name. It returns m if there is no such key.
 func WithKey(m *yamltree.Node, old, name string) *yamltree.Node {
 	if m.Get(old) == nil {
 		return m
@@ -125,8 +128,9 @@ func Transform(n *yamltree.Node, change func(*yamltree.Node) *yamltree.Node) *ya
 	return change(n)
 }
 
-// Respell returns a tree in which each scalar has the text that change returns for it.
-func Respell(tree *yamltree.Node, change func(string) string) *yamltree.Node {
+// RewriteScalars returns tree with the text of each scalar replaced by the result of change. change is also called with
+// "" for each map and list, and must then return "".
+func RewriteScalars(tree *yamltree.Node, change func(string) string) *yamltree.Node {
 	return Transform(tree, func(n *yamltree.Node) *yamltree.Node {
 		if text := change(n.Value); text != n.Value {
 			return yamltree.NewScalar(text, n.Type, n.Style, n.Span)
@@ -146,7 +150,7 @@ func Repeats(root, n *yamltree.Node) bool {
 	return count > 1
 }
 
-// Replace returns a tree with another node in all places of an old one.
+// Replace returns root with every occurrence of the node old replaced by now.
 func Replace(root, old, now *yamltree.Node) *yamltree.Node {
 	return Transform(root, func(n *yamltree.Node) *yamltree.Node {
 		if n == old {
@@ -156,7 +160,7 @@ func Replace(root, old, now *yamltree.Node) *yamltree.Node {
 	})
 }
 
-// PathOf returns the first path of the value with a span, and whether the tree has one.
+// PathOf returns the path of the first value in root whose span is at, and whether there is such a value.
 func PathOf(root *yamltree.Node, at source.Span) (yamltree.Path, bool) {
 	if root == nil || root.Span == at {
 		return nil, root != nil
@@ -174,7 +178,8 @@ func PathOf(root *yamltree.Node, at source.Span) (yamltree.Path, bool) {
 	return nil, false
 }
 
-// InPlaceOf returns a value with the identity of an old one, so that it keeps its line and its comments.
+// InPlaceOf returns a copy of value with the span of old, so that [Document.Rewrite] writes it on the line of old and
+// keeps its comments.
 func InPlaceOf(old, value *yamltree.Node) *yamltree.Node {
 	out := *value
 	out.Span = old.Span

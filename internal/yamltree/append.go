@@ -9,15 +9,16 @@ import (
 // indent is the number of spaces for each level.
 const indent = 2
 
-// empty is written for a nil node.
-var empty = &Node{Kind: Map}
+// emptyMap is written for a nil node.
+var emptyMap = &Node{Kind: Map}
 
 // Append writes n as one YAML document in block style and returns the extended dst. A string keeps its style if all
 // YAML readers read it alike; otherwise it gets double quotes. A nil n is written as `{}`.
 func Append(dst []byte, n *Node) []byte { return (*Series)(nil).appendTree(dst, n) }
 
+// appendTree implements [Append]. If s is not nil, it reuses text from the previous tree.
 func (s *Series) appendTree(dst []byte, n *Node) []byte {
-	if n = cmp.Or(n, empty); isBlock(n) {
+	if n = cmp.Or(n, emptyMap); isBlock(n) {
 		return s.appendBlock(dst, n, 0)
 	}
 	return append(appendLeaf(dst, n, indent), '\n')
@@ -33,13 +34,13 @@ func (s *Series) appendBlock(dst []byte, n *Node, depth int) []byte {
 		switch {
 		case isBlock(e.Value):
 			start := len(dst)
-			if known := s.known(e.Value, depth); known != nil {
-				dst = append(dst, known...)
+			if cached := s.lookup(e.Value, depth); cached != nil {
+				dst = append(dst, cached...)
 			} else {
 				dst = s.appendBlock(append(dst, '\n'), e.Value, depth+indent)
 			}
-			s.note(e.Value, part{start, len(dst), depth})
-		case isEmptyNull(e.Value):
+			s.record(e.Value, textRange{start, len(dst), depth})
+		case isBlankNull(e.Value):
 			dst = append(dst, '\n')
 		default:
 			dst = append(appendLeaf(append(dst, ' '), e.Value, depth+indent), '\n')
@@ -64,7 +65,8 @@ func appendSpaces(dst []byte, count int) []byte {
 	return append(dst, "        "...)[:len(dst)+count] // copying a constant is faster than copying a part of it
 }
 
-func isEmptyNull(n *Node) bool { return n.Kind == Scalar && n.Type == Null && n.Value == "" }
+// isBlankNull reports whether n is a null without text, as in `key:`.
+func isBlankNull(n *Node) bool { return n.Kind == Scalar && n.Type == Null && n.Value == "" }
 
 // appendLeaf writes a scalar, an empty map or an empty list. The lines of a block scalar have depth spaces before them.
 func appendLeaf(dst []byte, n *Node, depth int) []byte {
@@ -73,7 +75,7 @@ func appendLeaf(dst []byte, n *Node, depth int) []byte {
 		return append(dst, "{}"...)
 	case n.Kind == List:
 		return append(dst, "[]"...)
-	case isEmptyNull(n):
+	case isBlankNull(n):
 		return append(dst, "null"...)
 	case n.Type != String || n.Has(isPlainText):
 		return append(dst, n.Value...)
@@ -82,28 +84,30 @@ func appendLeaf(dst []byte, n *Node, depth int) []byte {
 	case Literal, Whole:
 		return appendLiteral(dst, n.Value, depth)
 	case SingleQuoted:
-		return appendSingle(dst, n.Value)
+		return appendSingleQuoted(dst, n.Value)
 	default:
-		return appendDouble(dst, n.Value)
+		return appendDoubleQuoted(dst, n.Value)
 	}
 }
 
+// appendKey writes k without a colon. It keeps the style of k if that is safe, and uses double quotes otherwise.
 func appendKey(dst []byte, k *Key) []byte {
-	if k.Style == Plain && isWord(k.Name) {
+	if k.Style == Plain && isSimpleKey(k.Name) {
 		return append(dst, k.Name...)
 	}
 	marker := strings.HasPrefix(k.Name, "---") || strings.HasPrefix(k.Name, "...") // would start or end a document
 	switch {
-	case k.Style == Plain && k.Name != "" && !misread(k.Name) && !marker:
+	case k.Style == Plain && k.Name != "" && !alwaysNeedsQuotes(k.Name) && !marker:
 		return append(dst, k.Name...)
-	case k.Style == SingleQuoted && singleSafe(k.Name):
-		return appendSingle(dst, k.Name)
+	case k.Style == SingleQuoted && singleQuoteSafe(k.Name):
+		return appendSingleQuoted(dst, k.Name)
 	}
-	return appendDouble(dst, k.Name)
+	return appendDoubleQuoted(dst, k.Name)
 }
 
-// isWord is a quick test for most keys. No character from `A` on needs quotes in a key that was written without.
-func isWord(s string) bool {
+// isSimpleKey reports whether s is not empty and has no byte below 'A'. Such a key needs no quotes if its source had
+// none. This is a quick test that covers most keys.
+func isSimpleKey(s string) bool {
 	for i := range len(s) {
 		if s[i] < 'A' {
 			return false
@@ -112,6 +116,8 @@ func isWord(s string) bool {
 	return s != ""
 }
 
+// appendLiteral writes s as a literal block scalar whose lines are indented by depth spaces. It adds the indentation
+// and chomping indicators that s needs, and no final line break.
 func appendLiteral(dst []byte, s string, depth int) []byte {
 	dst = append(dst, '|')
 	if startsBlank(s) {
@@ -141,33 +147,33 @@ type Line struct {
 	Key *Key
 	// Steps lead from the root of the tree to Node.
 	Steps Path
-	// Part is 0 for the first line of a value, and counts the further lines of a block scalar.
+	// Part is the index of the line within a block scalar. It is 0 for the first line of any value.
 	Part int
 }
 
 // Lines describes each line of Append(nil, n).
 func Lines(n *Node) []Line {
-	return appendLines(make([]Line, 0, n.Size()), Line{Node: cmp.Or(n, empty)})
+	return appendLines(make([]Line, 0, n.Size()), Line{Node: cmp.Or(n, emptyMap)})
 }
 
-// appendLines adds the lines of a value.
-func appendLines(lines []Line, at Line) []Line {
-	if !isBlock(at.Node) {
-		var room [64]byte
-		for range 1 + bytes.Count(appendLeaf(room[:0], at.Node, 0), []byte("\n")) {
-			lines = append(lines, at)
-			at.Part++
+// appendLines appends a Line for each line of the text of line.Node, whose key and path are those of line.
+func appendLines(lines []Line, line Line) []Line {
+	if !isBlock(line.Node) {
+		var buf [64]byte
+		for range 1 + bytes.Count(appendLeaf(buf[:0], line.Node, 0), []byte("\n")) {
+			lines = append(lines, line)
+			line.Part++
 		}
 		return lines
 	}
-	if at.Key != nil {
-		lines = append(lines, at)
+	if line.Key != nil {
+		lines = append(lines, line)
 	}
-	for _, e := range at.Node.Entries {
-		lines = appendLines(lines, Line{e.Value, e.Key, at.Steps.Key(e.Key.Name), 0})
+	for _, e := range line.Node.Entries {
+		lines = appendLines(lines, Line{e.Value, e.Key, line.Steps.Key(e.Key.Name), 0})
 	}
-	for i, item := range at.Node.Items {
-		lines = appendLines(lines, Line{item, nil, at.Steps.Item(i), 0})
+	for i, item := range line.Node.Items {
+		lines = appendLines(lines, Line{item, nil, line.Steps.Item(i), 0})
 	}
 	return lines
 }

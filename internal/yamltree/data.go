@@ -37,10 +37,11 @@ func SameScalar(a, b *Node) bool {
 	return a.Type == b.Type && (a.Type == Null || a.Value == b.Value)
 }
 
-// AppendData appends the data of a tree for hashes and map keys. Two trees have the same bytes if and only if they are
-// [Equal].
+// AppendData appends a canonical binary encoding of n, for use in hashes and map keys. Two trees have the same encoding
+// if and only if they are [Equal].
 func AppendData(dst []byte, n *Node) []byte { return (*Series)(nil).appendData(dst, n) }
 
+// appendData implements [AppendData]. If s is not nil, it reuses bytes from the previous tree.
 func (s *Series) appendData(dst []byte, n *Node) []byte {
 	if n == nil {
 		return append(dst, '-', 0)
@@ -62,16 +63,17 @@ func (s *Series) appendData(dst []byte, n *Node) []byte {
 	}
 }
 
+// appendEntries appends the encoding of a map, with its entries sorted by key.
 func (s *Series) appendEntries(dst []byte, entries []Entry) []byte {
-	var room [fewKeys]int // enough for most maps, without an allocation
-	order := room[:0]
+	var buf [smallMapKeys]int // enough for most maps, without an allocation
+	order := buf[:0]
 	for i, e := range entries {
 		order = append(order, i)
-		for k := i; k > 0 && len(entries) <= fewKeys && e.Key.Name < entries[order[k-1]].Key.Name; k-- {
+		for k := i; k > 0 && len(entries) <= smallMapKeys && e.Key.Name < entries[order[k-1]].Key.Name; k-- {
 			order[k], order[k-1] = order[k-1], i
 		}
 	}
-	if len(entries) > fewKeys {
+	if len(entries) > smallMapKeys {
 		slices.SortFunc(order, func(a, b int) int { return strings.Compare(entries[a].Key.Name, entries[b].Key.Name) })
 	}
 	dst = appendLength(dst, 'm', len(entries))
@@ -79,16 +81,17 @@ func (s *Series) appendEntries(dst []byte, entries []Entry) []byte {
 		name, value := entries[i].Key.Name, entries[i].Value
 		dst = append(appendLength(dst, 'k', len(name)), name...)
 		start := len(dst)
-		if known := s.known(value, 0); known != nil {
-			dst = append(dst, known...)
+		if cached := s.lookup(value, 0); cached != nil {
+			dst = append(dst, cached...)
 		} else {
 			dst = s.appendData(dst, value)
 		}
-		s.note(value, part{start: start, end: len(dst)})
+		s.record(value, textRange{start: start, end: len(dst)})
 	}
 	return dst
 }
 
+// appendLength appends tag, and then length as a varint.
 func appendLength(dst []byte, tag byte, length int) []byte {
 	return binary.AppendUvarint(append(dst, tag), uint64(length)) //nolint:gosec // a length is not negative
 }
@@ -105,7 +108,7 @@ func AppendJSON(dst []byte, n *Node) []byte {
 			if i > 0 {
 				dst = append(dst, ',')
 			}
-			dst = AppendJSON(append(appendQuoted(dst, e.Key.Name), ':'), e.Value)
+			dst = AppendJSON(append(appendJSONString(dst, e.Key.Name), ':'), e.Value)
 		}
 		return append(dst, '}')
 	case n.Kind == List:
@@ -120,11 +123,11 @@ func AppendJSON(dst []byte, n *Node) []byte {
 	case n.Type != String && json.Valid([]byte(n.Value)):
 		return append(dst, n.Value...)
 	}
-	return appendQuoted(dst, n.Value)
+	return appendJSONString(dst, n.Value)
 }
 
-// appendQuoted writes a JSON string, without escapes for `<` and `&`.
-func appendQuoted(dst []byte, text string) []byte {
+// appendJSONString writes a JSON string, without escapes for `<` and `&`.
+func appendJSONString(dst []byte, text string) []byte {
 	escaped := func(r rune) bool { return r < ' ' || r > '~' || r == '"' || r == '\\' }
 	if !strings.ContainsFunc(text, escaped) {
 		return append(append(append(dst, '"'), text...), '"')

@@ -17,8 +17,8 @@ func checkText(f *source.File) *diag.Diagnostic {
 	case len(f.Text) > MaxFile:
 		d = diag.New(CodeFileSize, f.Whole(), fmt.Sprintf("the file is larger than %d KiB", MaxFile>>10),
 			"split it into files that `$include` puts together")
-	case wideEncoding(f.Text) != "":
-		d = diag.New(CodeEncoding, f.Whole(), "the file is "+wideEncoding(f.Text)+", not UTF-8",
+	case detectWideEncoding(f.Text) != "":
+		d = diag.New(CodeEncoding, f.Whole(), "the file is "+detectWideEncoding(f.Text)+", not UTF-8",
 			"save it as UTF-8; in Windows PowerShell, write `| Out-File -Encoding utf8` instead of `>`")
 	case !utf8.ValidString(f.Text):
 		at = strings.IndexRune(f.Text, utf8.RuneError)
@@ -48,9 +48,9 @@ func isForbidden(r rune) bool {
 	return r < ' ' || r >= 0x7F && r < 0xA0
 }
 
-// wideEncoding returns "UTF-16" or "UTF-32" for a text that seems to be in that encoding, else "". Without a byte order
-// mark, such a text has a NUL in each of its first Latin letters, or in its last line break.
-func wideEncoding(text string) string {
+// detectWideEncoding returns "UTF-16" or "UTF-32" for a text that seems to be in that encoding, else "". Without a byte
+// order mark, such a text has a NUL in each of its first Latin letters, or in its last line break.
+func detectWideEncoding(text string) string {
 	if len(text) < len("a\x00b\x00") {
 		return ""
 	}

@@ -1,6 +1,6 @@
 // Package yamltree reads YAML into trees of [Node], and writes them.
 //
-// A Node never changes after it was made, so trees share what they have in common. It knows where it was written, and a
+// A Node never changes after it was made, so trees share what they have in common. It records its source span, and a
 // scalar keeps its literal text: `0755` is written as `0755`.
 //
 //	root, faults := yamltree.Parse(source.New("image.yaml", raw))
@@ -65,7 +65,7 @@ type Key struct {
 	Name  string
 	Type  Type
 	Style Style
-	// Shadows is true if the key is written out and wins over one that `<<` brings.
+	// Shadows is true if the key is written explicitly and overrides the same key from a merge key (`<<`).
 	Shadows bool
 	Span    source.Span
 }
@@ -83,24 +83,26 @@ type Node struct {
 	Type  Type  // of a scalar
 	Style Style // of a scalar
 	marks Marks
-	depth uint16    // the most maps and lists around a value, this node included
+	depth uint16    // levels of nesting below this node; 0 for a leaf
 	index *keyIndex // of a large map
-	size  int
-	bytes int // of all texts in the tree
-	// Span is the text of the node. A block map starts at its first key. A null that is not written out is empty.
+	size  int       // the number of values in the tree, this node included
+	bytes int       // the total length of the keys and scalars in the tree
+	// Span is the source text of the node. A block map starts at its first key. The span of an implicit null, as in
+	// `key:`, is empty.
 	Span source.Span
 	// Value is the text of a scalar: as it is written if it is plain, else without quotes, escapes and indentation.
 	Value   string
 	Entries []Entry // of a map, with distinct keys
 	Items   []*Node // of a list
-	Via     *Via    // the `$include` that brought the node, or nil
+	Via     *Via    // the `$include` that the node came from, or nil
 }
 
-// Via is the place of an `$include`, and the include that brought in its file.
+// Via is a chain of includes. Site is the span of one `$include`, and Outer is the include that the file of Site came
+// from, or nil.
 type Via struct {
 	Site  source.Span
 	Outer *Via
-	// Params are the params that were filled in at this include, or nil.
+	// Params are the params that were substituted at this include, or nil.
 	Params *Node
 }
 
@@ -113,8 +115,8 @@ func (v *Via) Sites() []source.Span {
 	return sites
 }
 
-// Root returns the file of the outermost include of n, or the file of n without includes. It is nil for a node without
-// a place.
+// Root returns the file that contains the outermost `$include` of n, or the file of n itself if n was not included. It
+// returns nil for a node without a span.
 func (n *Node) Root() *source.File {
 	file := n.Span.File
 	for v := n.Via; v != nil; v = v.Outer {
@@ -123,7 +125,8 @@ func (n *Node) Root() *source.File {
 	return file
 }
 
-// Marks say what is in a tree, so that functions can skip trees without it.
+// Marks is a set of flags that summarize a whole tree, so that a traversal can skip subtrees that lack what it looks
+// for.
 type Marks uint16
 
 // The marks.
@@ -131,12 +134,13 @@ const (
 	HasDirective  Marks = 1 << iota // a key that starts with `$`, or the plain text `$unset`
 	HasTemplate                     // a string with `${` in it
 	HasUnresolved                   // a value that is not known yet, see NewUnresolved
-	isPlainText                     // of a scalar: it can be written as it is
+	isPlainText                     // a plain scalar that can be written without quotes
 )
 
-// NewScalar makes a scalar. A plain value is written as it is, so it must be YAML; see [NewString].
+// NewScalar makes a scalar. A value with the style Plain is written verbatim, so it must be valid YAML. Use [NewString]
+// for arbitrary text.
 func NewScalar(value string, typ Type, style Style, span source.Span) *Node {
-	return finish(&Node{Kind: Scalar, Type: typ, Style: style, Value: value, Span: span})
+	return summarize(&Node{Kind: Scalar, Type: typ, Style: style, Value: value, Span: span})
 }
 
 // NewUnresolved makes a node that stands for a value of any kind which is not known yet, such as a file whose path
@@ -152,34 +156,35 @@ func (n *Node) IsUnresolved() bool { return n.Has(HasUnresolved) && n.Kind == Sc
 
 // NewMap makes a map of entries with distinct keys.
 func NewMap(entries []Entry, span source.Span) *Node {
-	return finish(&Node{Kind: Map, Entries: entries, Span: span})
+	return summarize(&Node{Kind: Map, Entries: entries, Span: span})
 }
 
 // NewList makes a list.
 func NewList(items []*Node, span source.Span) *Node {
-	return finish(&Node{Kind: List, Items: items, Span: span})
+	return summarize(&Node{Kind: List, Items: items, Span: span})
 }
 
-// finish sets the fields that describe the whole tree.
-func finish(n *Node) *Node {
+// summarize computes the size, depth, byte count and marks of n from its children, attaches an index to a large map,
+// and returns n.
+func summarize(n *Node) *Node {
 	n.size, n.depth, n.marks, n.bytes = 1, 0, 0, len(n.Value)
-	if len(n.Entries) > fewKeys {
+	if len(n.Entries) > smallMapKeys {
 		n.index = &keyIndex{entries: n.Entries}
 	}
 	for _, e := range n.Entries {
-		n.count(e.Value)
+		n.accumulate(e.Value)
 		n.bytes += len(e.Key.Name)
 		if strings.HasPrefix(e.Key.Name, "$") {
 			n.marks |= HasDirective
 		}
 	}
 	for _, item := range n.Items {
-		n.count(item)
+		n.accumulate(item)
 	}
 	if n.Kind == Scalar && n.Type == String && strings.Contains(n.Value, "${") {
 		n.marks |= HasTemplate
 	}
-	if n.Kind == Scalar && n.Style == Plain && standsAlone(n.Value) {
+	if n.Kind == Scalar && n.Style == Plain && plainSafeInBlock(n.Value) {
 		n.marks |= isPlainText
 	}
 	if n.Kind == Scalar && n.Style == Plain && n.Value == "$unset" {
@@ -188,27 +193,29 @@ func finish(n *Node) *Node {
 	return n
 }
 
-func (n *Node) count(child *Node) {
+// accumulate adds the size, byte count, depth and marks of child to those of n.
+func (n *Node) accumulate(child *Node) {
 	n.size += child.size
 	n.bytes += child.bytes
 	n.depth = max(n.depth, child.depth+1)
 	n.marks |= child.marks
 }
 
-// Longer makes a list like n of items that start with those of n. It looks only at the others.
-func Longer(n *Node, items []*Node) *Node {
-	longer := *n
-	longer.Items = items
+// ExtendList returns a copy of the list n with the given items, which must start with n.Items. It visits only the
+// additional items.
+func ExtendList(n *Node, items []*Node) *Node {
+	extended := *n
+	extended.Items = items
 	for _, item := range items[len(n.Items):] {
-		longer.count(item)
+		extended.accumulate(item)
 	}
-	return &longer
+	return &extended
 }
 
 // Has reports whether the tree has all of the marks.
 func (n *Node) Has(m Marks) bool { return n != nil && n.marks&m == m }
 
-// Size returns the number of values in the tree. Shared ones count each time.
+// Size returns the number of values in the tree, n included. A shared subtree is counted each time it occurs.
 func (n *Node) Size() int {
 	if n == nil {
 		return 0
@@ -216,7 +223,7 @@ func (n *Node) Size() int {
 	return n.size
 }
 
-// Bytes returns the length of all texts in the tree. Shared ones count each time.
+// Bytes returns the total length of the keys and scalars in the tree. A shared subtree is counted each time it occurs.
 func (n *Node) Bytes() int {
 	if n == nil {
 		return 0
@@ -235,7 +242,7 @@ func (n *Node) Get(name string) *Node {
 	return nil
 }
 
-// List returns the items of a list. It returns nil for nil.
+// List returns n.Items, or nil if n is nil.
 func (n *Node) List() []*Node {
 	if n == nil {
 		return nil
@@ -274,13 +281,13 @@ func (n *Node) Walk(visit func(*Node)) {
 	}
 }
 
-// Label makes a label at the node, with the includes that brought it.
+// Label returns a diagnostic label with the span of n and its chain of includes.
 func (n *Node) Label(text string) diag.Label {
 	return diag.Label{Span: n.Span, Text: text, Via: n.Via.Sites()}
 }
 
-// Shown returns the span that shows a value in a message. That is the whole scalar. For a map or a list it is the key
-// right before it, else the first key or line. key may be nil.
+// Shown returns the span to underline when a diagnostic refers to n. For a scalar that is all of n. For a map or a list
+// it is key if key directly precedes n, and otherwise the first key or the first line of n. key may be nil.
 func (n *Node) Shown(key *Key) source.Span {
 	at := n.Span
 	if n.Kind == Scalar || at.File == nil {

@@ -16,7 +16,7 @@ import (
 const (
 	// MaxFile is the largest size of a file, in bytes.
 	MaxFile = 512 << 10
-	// MaxDepth is the most maps and lists around a value, after aliases are replaced.
+	// MaxDepth is the deepest nesting of maps and lists, after aliases are expanded.
 	MaxDepth = 200
 	// MaxValues is the most values in a file, after aliases are replaced.
 	MaxValues = 200_000
@@ -33,21 +33,22 @@ func Parse(f *source.File) (*Node, []diag.Diagnostic) {
 	}
 	doc, err := decode(f.Text)
 	if err != nil {
-		return nil, []diag.Diagnostic{explain(f, err)}
+		return nil, []diag.Diagnostic{explainSyntaxError(f, err)}
 	}
 	if len(doc.Content) == 0 {
 		return nil, nil
 	}
-	r := reader{file: f, text: f.Text, line: 1, column: 1, anchors: map[*yaml.Node]*Node{}, tagged: map[int]bool{}}
+	r := reader{file: f, text: f.Text, line: 1, column: 1, anchors: map[*yaml.Node]*Node{}, badTagAt: map[int]bool{}}
 	root := r.node(doc.Content[0], 0)
 	if len(r.faults) > 0 || root.IsNull() {
-		const most = 20
-		return nil, r.faults[:min(len(r.faults), most)]
+		const maxFaults = 20
+		return nil, r.faults[:min(len(r.faults), maxFaults)]
 	}
 	return root, nil
 }
 
-// Text reads a whole file as one string.
+// Text returns the whole content of f as a string scalar with the style Whole. It reports a file that is too large or
+// is not UTF-8, but allows control characters.
 func Text(f *source.File) (*Node, []diag.Diagnostic) {
 	if d := checkText(f); d != nil && d.Code != CodeCharacter {
 		if d.Code == CodeFileSize {
@@ -76,13 +77,13 @@ func decode(text string) (doc yaml.Node, err error) {
 			return doc, nil
 		case err != nil:
 			return doc, err
-		case !isEmpty(next.Content[0]):
+		case !isImplicitNull(next.Content[0]):
 			return doc, secondDocumentError{next.Line}
 		}
 	}
 }
 
-// secondDocumentError says at which line another document starts. Empty ones do not count.
+// secondDocumentError reports the line at which a second YAML document starts. Empty documents are ignored.
 type secondDocumentError struct{ line int }
 
 func (secondDocumentError) Error() string { return "a second document" }

@@ -7,14 +7,14 @@ import (
 	"strings"
 )
 
-// Step is a step of a path: a key, or the index of an item. In a pattern it may match several.
+// Step is one element of a [Path]: a map key or a list index. In a pattern it may be a wildcard.
 type Step struct {
 	Key   string
 	Index int // -1 for a key
 	Wild  Wild
 }
 
-// Wild says what a step of a pattern matches.
+// Wild is the kind of wildcard that a step of a pattern is.
 type Wild uint8
 
 const (
@@ -30,10 +30,10 @@ const (
 // docs/reference/cli.md describes the syntax.
 type Path []Step
 
-// Key returns the path of a key below p.
+// Key returns a copy of p with a step for the key name appended.
 func (p Path) Key(name string) Path { return append(slices.Clip(p), Step{Key: name, Index: -1}) }
 
-// Item returns the path of an item below p.
+// Item returns a copy of p with a step for the list index i appended.
 func (p Path) Item(i int) Path { return append(slices.Clip(p), Step{Index: i}) }
 
 // General returns the path with `[*]` for each index.
@@ -56,7 +56,7 @@ func (p Path) String() string {
 	return text
 }
 
-// Below returns the text of a path with the step after it.
+// Below appends s to the text of a path. For example, the key `hostname` below "os" gives "os.hostname".
 func (s Step) Below(path string) string {
 	name := s.Key
 	switch {
@@ -101,8 +101,8 @@ func (n *Node) At(p Path) *Node {
 	return n
 }
 
-// Each calls visit once for each value that a pattern matches, in the order of the tree. The path is overwritten after
-// visit returns.
+// Each calls visit once for each value in n that the pattern p matches, in document order. The path passed to visit is
+// reused, so visit must copy it to keep it.
 func (p Path) Each(n *Node, visit func(path Path, n *Node)) {
 	start := slices.IndexFunc(p, func(s Step) bool { return s.Wild != One })
 	if start < 0 || n.At(p[:start]) != nil { // most patterns match nothing
@@ -117,7 +117,7 @@ func (p Path) each(path Path, n *Node, visit func(Path, *Node)) {
 	case len(p) == 0:
 		visit(path, n)
 	case p[0].Wild == Deep:
-		each(p.Start(), slices.Grow(path, int(n.depth)), n, visit)
+		eachWithCursor(p.Start(), slices.Grow(path, int(n.depth)), n, visit)
 	case p[0].Wild == One:
 		p[1:].each(append(path, p[0]), n.At(p[:1]), visit)
 	case p[0].Index < 0:
@@ -131,7 +131,9 @@ func (p Path) each(path Path, n *Node, visit func(Path, *Node)) {
 	}
 }
 
-func each(c Cursor, path Path, n *Node, visit func(Path, *Node)) {
+// eachWithCursor visits the values at and below n that the pattern of c matches. path is the path of n, and c is
+// positioned there.
+func eachWithCursor(c Cursor, path Path, n *Node, visit func(Path, *Node)) {
 	if n == nil || c.Lost() {
 		return
 	}
@@ -140,25 +142,26 @@ func each(c Cursor, path Path, n *Node, visit func(Path, *Node)) {
 	}
 	for _, e := range n.Entries {
 		step := Step{Key: e.Key.Name, Index: -1}
-		each(c.Down(step), append(path, step), e.Value, visit)
+		eachWithCursor(c.Down(step), append(path, step), e.Value, visit)
 	}
 	for i, item := range n.Items {
-		each(c.Down(Step{Index: i}), append(path, Step{Index: i}), item, visit)
+		eachWithCursor(c.Down(Step{Index: i}), append(path, Step{Index: i}), item, visit)
 	}
 }
 
-// Cursor matches a pattern while you go down a tree. It follows all possible matches at once, so the time does not grow
-// with the number of `**`.
+// Cursor matches a pattern step by step during the descent into a tree. It tracks all possible matches at once, so the
+// time does not grow with the number of `**`.
 type Cursor struct {
 	pattern Path
 	next    []int // indexes of the steps that may match next, in order; len(pattern) after the last one
 }
 
 // Start returns a Cursor at the root of a tree.
-func (p Path) Start() Cursor { return Cursor{pattern: p}.with(0) }
+func (p Path) Start() Cursor { return Cursor{pattern: p}.withCandidate(0) }
 
-// with adds a step that may match next. After a `**` the step behind it may match too.
-func (c Cursor) with(i int) Cursor {
+// withCandidate returns c with step i of the pattern added to c.next. If step i is `**`, which may match nothing, it
+// also adds the step after it.
+func (c Cursor) withCandidate(i int) Cursor {
 	for ; len(c.next) == 0 || c.next[len(c.next)-1] < i; i++ {
 		c.next = append(c.next, i)
 		if i == len(c.pattern) || c.pattern[i].Wild != Deep {
@@ -168,7 +171,7 @@ func (c Cursor) with(i int) Cursor {
 	return c
 }
 
-// Down returns the Cursor after one more step.
+// Down returns the Cursor for the child that step leads to.
 func (c Cursor) Down(step Step) Cursor {
 	next := Cursor{pattern: c.pattern}
 	for _, i := range c.next {
@@ -177,9 +180,9 @@ func (c Cursor) Down(step Step) Cursor {
 		}
 		switch s := c.pattern[i]; {
 		case s.Wild == Deep:
-			next = next.with(i)
+			next = next.withCandidate(i)
 		case s == step, s.Wild == Any && (s.Index < 0) == (step.Index < 0):
-			next = next.with(i + 1)
+			next = next.withCandidate(i + 1)
 		}
 	}
 	return next
@@ -191,7 +194,7 @@ func (c Cursor) Matches() bool { return slices.Contains(c.next, len(c.pattern)) 
 // Lost reports whether the pattern matches neither the current path nor one below it.
 func (c Cursor) Lost() bool { return len(c.next) == 0 }
 
-// PathError is a syntax error in a path.
+// PathError is a syntax error in a path. Start and End are byte offsets in the text of the path.
 type PathError struct {
 	Start, End int // bytes
 	Message    string
@@ -240,7 +243,8 @@ func ParsePattern(text string) (Path, error) {
 	return path, nil
 }
 
-// readKey reads a key, and the dot before it unless it is the first step.
+// readKey parses the key at the start of text, and the dot before it unless first is true. It returns the step and the
+// number of bytes consumed.
 func readKey(text string, first bool) (Step, int, *PathError) {
 	dot := 0
 	if !first {
@@ -272,7 +276,8 @@ func readKey(text string, first bool) (Step, int, *PathError) {
 	return Step{Key: key, Index: -1}, end, nil
 }
 
-// readBracket reads `[0]`, `[*]` or `["key"]`.
+// readBracket parses `[0]`, `[*]` or `["key"]` at the start of text. It returns the step and the number of bytes
+// consumed.
 func readBracket(text string, _ bool) (Step, int, *PathError) {
 	if strings.HasPrefix(text, `["`) {
 		quoted, err := strconv.QuotedPrefix(text[1:])
@@ -295,7 +300,8 @@ func readBracket(text string, _ bool) (Step, int, *PathError) {
 	return Step{Index: index}, size, nil
 }
 
-// Covers reports whether a pattern matches a path that has `[*]` for its items. Positions in the pattern do not count.
+// Covers reports whether the pattern p matches path when each list index in p is treated as `[*]`. path may have `[*]`
+// in place of its indexes.
 func (p Path) Covers(path Path) bool {
 	c := p.General().Start()
 	for _, step := range path {
@@ -304,7 +310,7 @@ func (p Path) Covers(path Path) bool {
 	return c.Matches()
 }
 
-// InConfig returns a path without `config` as its first key. Messages print it, so users may write it.
+// InConfig returns p without a leading `config` key. Messages print paths with that key, so users may write it too.
 func (p Path) InConfig() Path {
 	if len(p) > 0 && p[0] == (Step{Key: "config", Index: -1}) {
 		return p[1:]

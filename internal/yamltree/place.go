@@ -9,8 +9,9 @@ import (
 	"tailor/internal/source"
 )
 
-// start returns where the text of a node starts, after its anchor and tag. Call it for the nodes in their order.
-func (r *reader) start(n *yaml.Node) int {
+// seekStart advances r.offset to the position of n, and returns the offset at which the text of n starts, after its
+// anchor and tag. It only moves forward, so call it for the nodes in document order.
+func (r *reader) seekStart(n *yaml.Node) int {
 	for ; r.line < n.Line; r.line++ {
 		r.offset += strings.IndexByte(r.text[r.offset:], '\n') + 1
 		r.column = 1
@@ -19,23 +20,23 @@ func (r *reader) start(n *yaml.Node) int {
 		_, size := utf8.DecodeRuneInString(r.text[r.offset:])
 		r.offset += size
 	}
-	if isEmpty(n) { // right after its key or dash
+	if isImplicitNull(n) { // right after its key or dash
 		return max(r.end, len(strings.TrimRight(r.text[:r.offset], " \t\n")))
 	}
 	start := r.offset
-	for startsWith(r.text[start:], "&!") {
-		start = skipBlanks(r.text, r.word(start).End)
+	for startsWithAny(r.text[start:], "&!") {
+		start = skipBlanks(r.text, r.wordAt(start).End)
 	}
 	return start
 }
 
-// isEmpty reports whether n is a null without text.
-func isEmpty(n *yaml.Node) bool {
+// isImplicitNull reports whether n is a null without text, as in `key:`.
+func isImplicitNull(n *yaml.Node) bool {
 	return n.Kind == yaml.ScalarNode && n.Value == "" && n.Style&^yaml.TaggedStyle == 0
 }
 
-// word returns the span from an offset to the next blank, comma or closing bracket.
-func (r *reader) word(start int) source.Span {
+// wordAt returns the span from an offset to the next blank, comma or closing bracket.
+func (r *reader) wordAt(start int) source.Span {
 	end := strings.IndexAny(r.text[start:], " \t\n,]}")
 	if end < 0 {
 		end = len(r.text) - start
@@ -43,18 +44,19 @@ func (r *reader) word(start int) source.Span {
 	return r.file.Span(start, start+end)
 }
 
-// close moves r.end past the closing bracket of a map or a list in brackets.
-func (r *reader) close(start int) {
-	if !startsWith(r.text[start:], "[{") {
+// skipClosingBracket moves r.end past the closing bracket of the map or list at the offset start. It does nothing for
+// block style.
+func (r *reader) skipClosingBracket(start int) {
+	if !startsWithAny(r.text[start:], "[{") {
 		return
 	}
 	for done := false; !done && r.end < len(r.text); r.end++ {
 		r.end = skipBlanks(r.text, r.end)
-		done = startsWith(r.text[r.end:], "]}")
+		done = startsWithAny(r.text[r.end:], "]}")
 	}
 }
 
-// skipBlanks moves past blanks and comments.
+// skipBlanks returns the first offset, at or after the given one, that is neither white space nor in a comment.
 func skipBlanks(text string, offset int) int {
 	for {
 		rest := strings.TrimLeft(text[offset:], " \t\n")
@@ -66,8 +68,8 @@ func skipBlanks(text string, offset int) int {
 	}
 }
 
-// startsWith reports whether a text starts with one of the characters.
-func startsWith(text, characters string) bool {
+// startsWithAny reports whether a text starts with one of the characters.
+func startsWithAny(text, characters string) bool {
 	return text != "" && strings.IndexByte(characters, text[0]) >= 0
 }
 
@@ -76,7 +78,7 @@ func firstLine(text string) string {
 	return line
 }
 
-// scalarEnd returns where the text of a scalar ends.
+// scalarEnd returns the end offset of the scalar n, which begins at text[start].
 func scalarEnd(text string, start int, n *yaml.Node) int {
 	switch styles[n.Style&^yaml.TaggedStyle] {
 	case SingleQuoted, DoubleQuoted:
@@ -93,6 +95,8 @@ func scalarEnd(text string, start int, n *yaml.Node) int {
 	return start
 }
 
+// quotedEnd returns the offset after the closing quote of the scalar whose opening quote is text[start], or len(text)
+// if there is none.
 func quotedEnd(text string, start int) int {
 	quote := text[start]
 	for i := start + 1; i < len(text); i++ {

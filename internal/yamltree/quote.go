@@ -23,7 +23,7 @@ func safeStyle(s string, prefer Style) Style {
 		return Whole
 	case (prefer == Literal || prefer == Folded || prefer == Plain && strings.Contains(s, "\n")) && literalSafe(s):
 		return Literal
-	case (prefer == SingleQuoted || prefer == Plain && strings.ContainsAny(s, `"\`)) && singleSafe(s):
+	case (prefer == SingleQuoted || prefer == Plain && strings.ContainsAny(s, `"\`)) && singleQuoteSafe(s):
 		return SingleQuoted
 	}
 	return DoubleQuoted
@@ -33,17 +33,19 @@ func safeStyle(s string, prefer Style) Style {
 // safe.
 func plainSafe(s string) bool {
 	const maxLength = 1000 // readers refuse long plain keys
-	sign := startsWith(s, "-?:,[]{}#&*!|>'\"%@`~=< ") || strings.HasPrefix(s, "...") || strings.HasSuffix(s, " ") ||
+	hasSyntax := startsWithAny(s, "-?:,[]{}#&*!|>'\"%@`~=< ") || strings.HasPrefix(s, "...") || strings.HasSuffix(s, " ") ||
 		strings.HasSuffix(s, ":") || strings.Contains(s, ": ") || strings.Contains(s, " #") || strings.Contains(s, "<<")
-	return s != "" && len(s) <= maxLength && !sign && !strings.ContainsFunc(s, isSpecial) && !wordLike(s) && !numberLike(s)
+	return s != "" && len(s) <= maxLength && !hasSyntax && !strings.ContainsFunc(s, isSpecial) && !keywordLike(s) && !numberLike(s)
 }
 
+// isSpecial reports whether r is a control character, invalid UTF-8, or a non-ASCII character other than a letter or a
+// digit.
 func isSpecial(r rune) bool {
 	return r < ' ' || r == 0x7F || r == utf8.RuneError || r > 0x7F && !unicode.IsLetter(r) && !unicode.IsDigit(r)
 }
 
-// wordLike reports whether some version of YAML reads s as a boolean, a null or a special number.
-func wordLike(s string) bool {
+// keywordLike reports whether some version of YAML reads s as a boolean, a null or a special number.
+func keywordLike(s string) bool {
 	if len(s) > len("false") {
 		return false
 	}
@@ -68,16 +70,16 @@ func numberLike(s string) bool {
 	return strings.Trim(s, digits+".abcdefABCDEFxXoO_:+-tTzZpP ,") == "" && !version
 }
 
-// standsAlone reports whether plain text of a source file can be written as it is. Text such as `a:` or `-` is plain
-// only between brackets.
-func standsAlone(s string) bool {
-	indicator := startsWith(s, "-?:") && (len(s) == 1 || s[1] == ' ')
-	return s != "" && !indicator && !strings.HasSuffix(s, ":") && !misread(s)
+// plainSafeInBlock reports whether s, a plain scalar from a source file, can be written without quotes in block style.
+// Text such as `a:` or `-` is a plain scalar only between brackets.
+func plainSafeInBlock(s string) bool {
+	indicator := startsWithAny(s, "-?:") && (len(s) == 1 || s[1] == ' ')
+	return s != "" && !indicator && !strings.HasSuffix(s, ":") && !alwaysNeedsQuotes(s)
 }
 
-// misread reports whether plain text always needs quotes. Some readers lose tabs and line breaks, or take `<<` at the
-// end or before a colon for a merge key.
-func misread(s string) bool {
+// alwaysNeedsQuotes reports whether some YAML reader would misread s as a plain scalar. Some readers lose tabs and line
+// breaks, or treat `<<` at the end or before a colon as a merge key.
+func alwaysNeedsQuotes(s string) bool {
 	if strings.IndexByte(s, '\t') >= 0 || strings.IndexByte(s, '\n') >= 0 {
 		return true
 	}
@@ -89,16 +91,18 @@ func misread(s string) bool {
 	return false
 }
 
-// needsEscape reports whether some reader changes the character, even in quotes.
+// needsEscape reports whether r must be written as an escape sequence, because some YAML reader changes it even in
+// quotes.
 func needsEscape(r rune) bool {
 	return r < ' ' || r >= 0x7F && r <= 0xA0 || r >= 0xFFF0 && r <= 0xFFFF ||
 		r == 0xAD || r == 0x2028 || r == 0x2029 || r == 0xFEFF
 }
 
-func singleSafe(s string) bool { return !strings.ContainsFunc(s, needsEscape) }
+// singleQuoteSafe reports whether s can be written in single quotes, which have no escape sequences.
+func singleQuoteSafe(s string) bool { return !strings.ContainsFunc(s, needsEscape) }
 
-// literalSafe reports whether every reader reads s from a literal block. goccy/go-yaml loses spaces at the end, and
-// cannot keep line breaks together with an indentation indicator.
+// literalSafe reports whether every YAML reader reads s unchanged from a literal block. goccy/go-yaml drops trailing
+// spaces, and cannot keep trailing line breaks in a block with an indentation indicator.
 func literalSafe(s string) bool {
 	lost := strings.HasSuffix(s, " ") || strings.HasSuffix(s, "\n\n") && startsBlank(s)
 	return !lost && strings.Trim(s, " \t\n") != "" &&
@@ -108,15 +112,15 @@ func literalSafe(s string) bool {
 // startsBlank reports whether the first line with text starts with a blank. A literal block then needs an indentation
 // indicator.
 func startsBlank(s string) bool {
-	return startsWith(strings.TrimLeft(s, "\n"), " \t")
+	return startsWithAny(strings.TrimLeft(s, "\n"), " \t")
 }
 
-func appendSingle(dst []byte, s string) []byte {
+func appendSingleQuoted(dst []byte, s string) []byte {
 	return append(append(append(dst, '\''), strings.ReplaceAll(s, "'", "''")...), '\'')
 }
 
-// appendDouble writes s in double quotes, with escapes that every reader knows. An invalid byte becomes U+FFFD.
-func appendDouble(dst []byte, s string) []byte {
+// appendDoubleQuoted writes s in double quotes, with escapes that every reader knows. An invalid byte becomes U+FFFD.
+func appendDoubleQuoted(dst []byte, s string) []byte {
 	dst = append(dst, '"')
 	for _, r := range s {
 		switch {

@@ -20,16 +20,17 @@ var (
 	}
 )
 
-// reader turns nodes of yaml.v3 into Nodes. yaml.v3 says where a node starts, and reader finds the end in the text.
+// reader converts yaml.v3 nodes to Nodes. yaml.v3 records only where a node starts, so reader finds its end in the
+// text.
 type reader struct {
-	file    *source.File
-	text    string
-	anchors map[*yaml.Node]*Node // complete ones only
-	values  int                  // the number of values so far
-	bytes   int                  // the length of the texts that aliases repeat
-	end     int                  // where the last value ended
-	tagged  map[int]bool         // where the values start whose tag was refused
-	faults  []diag.Diagnostic
+	file     *source.File
+	text     string
+	anchors  map[*yaml.Node]*Node // the anchored nodes that are completely read
+	values   int                  // the number of values so far
+	bytes    int                  // the length of the texts that aliases repeat
+	end      int                  // where the last value ended
+	badTagAt map[int]bool         // start offsets of the values with an unsupported tag
+	faults   []diag.Diagnostic
 
 	offset, line, column int // where the last node started
 }
@@ -38,9 +39,9 @@ func (r *reader) fail(code diag.Code, at source.Span, message, help string) {
 	r.faults = append(r.faults, diag.New(code, at, message, help))
 }
 
-// node reads a node inside level maps and lists. After a fault it may return null instead.
+// node converts n, which is nested in level maps and lists. After a fault it may return a null scalar instead.
 func (r *reader) node(n *yaml.Node, level int) *Node {
-	start := r.start(n)
+	start := r.seekStart(n)
 	r.end = start
 	if n.Kind == yaml.AliasNode {
 		return r.alias(n, level)
@@ -48,7 +49,7 @@ func (r *reader) node(n *yaml.Node, level int) *Node {
 	r.checkTag(n)
 	out := NewScalar("", Null, Plain, r.file.Span(start, start))
 	switch {
-	case !r.hasRoom(start, 1, level+min(len(n.Content), 1)):
+	case !r.withinLimits(start, 1, level+min(len(n.Content), 1)):
 	case n.Kind == yaml.MappingNode:
 		out = r.mapping(n, start, level+1)
 	case n.Kind == yaml.SequenceNode:
@@ -68,31 +69,34 @@ func (r *reader) checkTag(n *yaml.Node) {
 	if n.Style&yaml.TaggedStyle == 0 || n.Tag == bare.ShortTag() || n.Tag == "!!str" && n.Kind == yaml.ScalarNode {
 		return
 	}
-	at := r.word(r.offset + strings.IndexByte(r.text[r.offset:], '!'))
+	at := r.wordAt(r.offset + strings.IndexByte(r.text[r.offset:], '!'))
 	d := diag.New(CodeTag, at, "the tag `"+at.Text()+"` is not supported", tagHelp(n))
 	d.Notes = []string{"Image Customizer would silently ignore it"}
-	r.tagged[r.end] = true
+	r.badTagAt[r.end] = true
 	r.faults = append(r.faults, d)
 }
 
-// hasRoom counts values, and reports whether the file is still within its limits.
-func (r *reader) hasRoom(at, values, depth int) bool {
+// withinLimits adds values to r.values, and reports whether that total is within MaxValues and depth is within
+// MaxDepth. If not, it records a fault at the offset at; the fault for MaxValues is recorded only once.
+func (r *reader) withinLimits(at, values, depth int) bool {
 	r.values += values
 	switch {
 	case r.values > MaxValues:
 		if r.values-values <= MaxValues {
-			r.fail(CodeValues, r.word(at),
+			r.fail(CodeValues, r.wordAt(at),
 				fmt.Sprintf("the file has more than %d values, counting those that aliases repeat", MaxValues),
 				"use fewer aliases, or split the file")
 		}
 	case depth > MaxDepth:
-		r.fail(CodeDepth, r.word(at), fmt.Sprintf("more than %d levels of nesting", MaxDepth), "write it with fewer levels")
+		r.fail(CodeDepth, r.wordAt(at), fmt.Sprintf("more than %d levels of nesting", MaxDepth), "write it with fewer levels")
 	default:
 		return true
 	}
 	return false
 }
 
+// alias returns the anchored node that the alias n refers to. If the alias forms a cycle or exceeds a limit, it returns
+// a null scalar, and r has a fault.
 func (r *reader) alias(n *yaml.Node, level int) *Node {
 	at := r.file.Span(r.end, r.end+len("*")+len(n.Value))
 	r.end = at.End
@@ -101,12 +105,12 @@ func (r *reader) alias(n *yaml.Node, level int) *Node {
 		r.fail(CodeAliasCycle, at, "the alias `"+at.Text()+"` is inside the value that it repeats",
 			"write the value out instead of the alias")
 	}
-	if target == nil || !r.hasRoom(at.Start, target.size, level+int(target.depth)) {
+	if target == nil || !r.withinLimits(at.Start, target.size, level+int(target.depth)) {
 		return NewScalar("", Null, Plain, at)
 	}
-	had := r.bytes <= MaxBytes
+	wasWithinLimit := r.bytes <= MaxBytes
 	if r.bytes += target.bytes; r.bytes > MaxBytes {
-		if had {
+		if wasWithinLimit {
 			r.faults = append(r.faults, TooLong(at, "with its aliases written out "))
 		}
 		return NewScalar("", Null, Plain, at)
@@ -114,9 +118,10 @@ func (r *reader) alias(n *yaml.Node, level int) *Node {
 	return target
 }
 
-// TooLong makes the error about a config with too much text. why starts the message.
-func TooLong(at source.Span, why string) diag.Diagnostic {
-	return diag.New(CodeText, at, fmt.Sprintf("%sthe config would have more than %d MiB", why, MaxBytes>>20),
+// TooLong returns the error for a config with more than MaxBytes of text. prefix starts the message; it is empty or
+// ends with a space.
+func TooLong(at source.Span, prefix string) diag.Diagnostic {
+	return diag.New(CodeText, at, fmt.Sprintf("%sthe config would have more than %d MiB", prefix, MaxBytes>>20),
 		"write long texts into files of their own, and name the files in the config")
 }
 
@@ -125,44 +130,45 @@ func (r *reader) list(n *yaml.Node, start, level int) *Node {
 	for i, child := range n.Content {
 		items[i] = r.node(child, level)
 	}
-	r.close(start)
+	r.skipClosingBracket(start)
 	return NewList(items, r.file.Span(start, r.end))
 }
 
 func (r *reader) mapping(n *yaml.Node, start, level int) *Node {
 	entries := make([]Entry, len(n.Content)/2)
-	known := make(map[string]*Key, len(entries))
+	keys := make(map[string]*Key, len(entries))
 	for i := range entries {
 		key := r.key(n.Content[2*i])
 		entries[i] = Entry{key, r.node(n.Content[2*i+1], level)}
-		if first := known[key.Name]; first != nil {
+		if first := keys[key.Name]; first != nil {
 			help := "merge the two values, or rename one of the keys"
-			if isMerge(key) {
+			if isMergeKey(key) {
 				help = "write one `<<` with a list: `<<: [*a, *b]`"
 			}
 			d := diag.New(CodeDuplicateKey, key.Span, "duplicate key `"+key.Name+"`", help)
 			d.Labels = append(d.Labels, diag.Label{Span: first.Span, Text: "first written here"})
 			r.faults = append(r.faults, d)
 		}
-		known[key.Name] = key
+		keys[key.Name] = key
 	}
-	r.close(start)
+	r.skipClosingBracket(start)
 	if !strings.HasPrefix(r.text[start:], "{") {
 		start = entries[0].Key.Span.Start
 	}
-	if isMerge(known["<<"]) {
-		entries = r.merge(entries, known)
+	if isMergeKey(keys["<<"]) {
+		entries = r.expandMergeKey(entries, keys)
 	}
 	return NewMap(entries, r.file.Span(start, r.end))
 }
 
+// key converts the map key n. It records a fault unless n is a scalar with text, or an alias of a scalar.
 func (r *reader) key(n *yaml.Node) *Key {
-	start := r.start(n)
-	if !isEmpty(n) && (n.Kind == yaml.ScalarNode || n.Kind == yaml.AliasNode && n.Alias.Kind == yaml.ScalarNode) {
+	start := r.seekStart(n)
+	if !isImplicitNull(n) && (n.Kind == yaml.ScalarNode || n.Kind == yaml.AliasNode && n.Alias.Kind == yaml.ScalarNode) {
 		k := r.node(n, 0)
 		return &Key{Name: cmp.Or(k.Value, n.Value), Type: k.Type, Style: k.Style, Span: r.file.Span(start, r.end)}
 	}
-	at := r.word(start)
+	at := r.wordAt(start)
 	help := "put quotes around it, as in `\"{{ name }}\"`"
 	if strings.HasPrefix(r.text[max(start-1, 0):], "{{") {
 		help = "write `${name}` for an axis or a param, or quote the text: `\"{{ name }}\"`"
@@ -171,14 +177,15 @@ func (r *reader) key(n *yaml.Node) *Key {
 	return &Key{Name: at.Text(), Span: at}
 }
 
-func isMerge(k *Key) bool { return k != nil && k.Name == "<<" && k.Style == Plain }
+func isMergeKey(k *Key) bool { return k != nil && k.Name == "<<" && k.Style == Plain }
 
-// merge replaces `<<` by the entries of its maps. Keys that are written out win, then those of earlier maps.
-func (r *reader) merge(entries []Entry, known map[string]*Key) []Entry {
+// expandMergeKey returns entries with `<<` replaced by the entries of the maps that it names. The keys in explicitKeys
+// override merged ones, and an earlier map overrides a later one.
+func (r *reader) expandMergeKey(entries []Entry, explicitKeys map[string]*Key) []Entry {
 	var out []Entry
-	brought := map[string]bool{}
+	inherited := map[string]bool{}
 	for _, e := range entries {
-		if !isMerge(e.Key) {
+		if !isMergeKey(e.Key) {
 			out = append(out, e)
 			continue
 		}
@@ -187,19 +194,19 @@ func (r *reader) merge(entries []Entry, known map[string]*Key) []Entry {
 			maps = e.Value.Items
 		}
 		for _, m := range maps {
-			if m.Kind != Map && !r.tagged[m.Span.Start] { // as in `<<: !include x`
+			if m.Kind != Map && !r.badTagAt[m.Span.Start] { // as in `<<: !include x`
 				at := m.Span
-				if e.Value.Kind != List { // an alias has the place of its anchor
+				if e.Value.Kind != List { // the span of an alias points to its anchor
 					at = e.Key.Span
 				}
 				r.fail(CodeMergeKey, at, "the value of `<<` must be a map or a list of maps, not a "+m.Kind.String(),
 					"name a map with `*anchor`, or quote the key to mean the string: `\"<<\"`")
 			}
 			for _, e := range m.Entries {
-				if written := known[e.Key.Name]; written != nil {
+				if written := explicitKeys[e.Key.Name]; written != nil {
 					written.Shadows = true
-				} else if !brought[e.Key.Name] {
-					brought[e.Key.Name] = true
+				} else if !inherited[e.Key.Name] {
+					inherited[e.Key.Name] = true
 					out = append(out, e)
 				}
 			}

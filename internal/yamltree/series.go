@@ -1,53 +1,55 @@
 package yamltree
 
-// Series writes trees one after the other, and copies the text of the large values that a tree shares with the one
-// before it. The configs of neighboring cells share most of theirs. Use one Series for one of its two methods. The zero
-// Series is ready, and a nil one remembers nothing.
+// Series serializes trees one after the other. If a tree shares a large subtree with the previous one, Series copies
+// its text instead of serializing it again. The configs of neighboring cells share most of their subtrees.
+//
+// Use a Series for either Text or Data, not both. The zero value is ready to use, and a nil *Series caches nothing.
 type Series struct {
-	text, last    []byte
-	parts, shared map[*Node]part // in text and in last
+	text, prevText     []byte
+	ranges, prevRanges map[*Node]textRange // where the large subtrees are in text and in prevText
 }
 
-// part is the text of a value at a depth.
-type part struct{ start, end, depth int }
+// textRange is the byte range of a serialized subtree, and the indentation that it was written with.
+type textRange struct{ start, end, depth int }
 
-// leastShared is the size of the smallest value that is faster to look up than to write.
-const leastShared = 16
+// minCachedSize is the [Node.Size] of the smallest subtree that is faster to look up than to serialize.
+const minCachedSize = 16
 
 // Text returns what [Append] writes. The next call may overwrite it.
 func (s *Series) Text(n *Node) []byte {
-	s.text = s.appendTree(s.next(), n)
+	s.text = s.appendTree(s.rotate(), n)
 	return s.text
 }
 
 // Data returns what [AppendData] writes. The next call may overwrite it.
 func (s *Series) Data(n *Node) []byte {
-	s.text = s.appendData(s.next(), n)
+	s.text = s.appendData(s.rotate(), n)
 	return s.text
 }
 
-// next begins another tree, and returns the memory for its text.
-func (s *Series) next() []byte {
-	s.text, s.last, s.parts, s.shared = s.last, s.text, s.shared, s.parts
-	clear(s.parts)
-	if s.parts == nil {
-		s.parts = map[*Node]part{}
+// rotate makes the current tree the previous one, and returns an empty buffer for the next tree.
+func (s *Series) rotate() []byte {
+	s.text, s.prevText, s.ranges, s.prevRanges = s.prevText, s.text, s.prevRanges, s.ranges
+	clear(s.ranges)
+	if s.ranges == nil {
+		s.ranges = map[*Node]textRange{}
 	}
 	return s.text[:0]
 }
 
-// known returns the text that the value of a key had in the last tree, or nil.
-func (s *Series) known(n *Node, depth int) []byte {
-	if s != nil && n.size >= leastShared {
-		if p, ok := s.shared[n]; ok && p.depth == depth {
-			return s.last[p.start:p.end]
+// lookup returns the text that n, the value of a key, had in the previous tree at the same depth, or nil.
+func (s *Series) lookup(n *Node, depth int) []byte {
+	if s != nil && n.size >= minCachedSize {
+		if p, ok := s.prevRanges[n]; ok && p.depth == depth {
+			return s.prevText[p.start:p.end]
 		}
 	}
 	return nil
 }
 
-func (s *Series) note(n *Node, p part) {
-	if s != nil && n.size >= leastShared {
-		s.parts[n] = p
+// record remembers that the text of n is at p, so that the next tree can reuse it. It skips small subtrees.
+func (s *Series) record(n *Node, p textRange) {
+	if s != nil && n.size >= minCachedSize {
+		s.ranges[n] = p
 	}
 }

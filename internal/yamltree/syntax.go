@@ -13,22 +13,24 @@ import (
 	"tailor/internal/source"
 )
 
-// mistake is a common error in YAML.
-type mistake struct {
+// syntaxHint recognizes a common YAML syntax error, and holds the diagnostic for it.
+type syntaxHint struct {
 	code diag.Code
-	// said matches the messages of the parsers. text matches the line from the place of the error, after the last
-	// character before it that is not a blank. Its group is the text to show.
-	said, text string
-	// message and help have `%s` for the text to show.
+	// errPattern is a regexp for the error messages of the parsers. linePattern is a regexp for the line from the error
+	// position on, prefixed with the last character before it that is not a space or a tab. Its first group is the text
+	// to underline.
+	errPattern, linePattern string
+	// In message and help, `%s` stands for the underlined text.
 	message, help string
 }
 
-// mistakes returns the table of mistakes. The first one that matches counts.
-func mistakes(said string) []mistake {
-	_, anchor, _ := strings.Cut(said, "unknown anchor '")
+// syntaxHints returns the table of hints, in which the first match wins. errText is the parser's message, which
+// supplies the name of an unknown anchor.
+func syntaxHints(errText string) []syntaxHint {
+	_, anchor, _ := strings.Cut(errText, "unknown anchor '")
 	anchor, _, _ = strings.Cut(anchor, "'")
 	const noColon = "key name|non-map|find expected ':'"
-	return []mistake{
+	return []syntaxHint{
 		{CodeSecondDocument, "second document", `^.(\S*)`, "a second document starts here",
 			"put it into a file of its own: tailor reads one document for each file"},
 		{CodeUnknownAnchor, "unknown anchor", `(\*` + anchor + `)\b`,
@@ -73,23 +75,24 @@ func mistakes(said string) []mistake {
 	}
 }
 
-// explain turns an error of yaml.v3 into one that says what to write instead.
-func explain(f *source.File, refused error) diag.Diagnostic {
+// explainSyntaxError converts parseErr, the error of yaml.v3 for f, to a diagnostic that locates the problem and says
+// what to write instead.
+func explainSyntaxError(f *source.File, parseErr error) diag.Diagnostic {
 	if at := f.Conflict(); !at.IsZero() {
 		return diag.New(CodeSyntax, at, "the file has a merge conflict that is not resolved",
 			"keep the right lines, and remove the markers `<<<<<<<`, `=======` and `>>>>>>>`")
 	}
-	said := refused.Error()
-	start := f.Offset(firstRefused(f, refused), 1)
-	if at := noBreakSpace(f.Text); at >= 0 {
+	errText := parseErr.Error()
+	start := f.Offset(firstErrorLine(f, parseErr), 1)
+	if at := findNoBreakSpace(f.Text); at >= 0 {
 		return diag.New(CodeSyntax, f.Span(at, at+len("\u00a0")), "YAML takes a no-break space (U+00A0) for a letter",
 			"replace each of them by a space")
 	}
-	if at, message := askGoccy(f, said); message != "" && (at >= start || !strings.HasPrefix(message, "mapping value")) {
-		start, said = at, message+"; "+said
+	if at, message := goccyError(f, errText); message != "" && (at >= start || !strings.HasPrefix(message, "mapping value")) {
+		start, errText = at, message+"; "+errText
 	}
 	start = len(f.Text) - len(strings.TrimLeft(f.Text[start:], " "))
-	if at := unclosed(f.Text[:start], firstLine(f.Text[start:])); at >= 0 {
+	if at := findUnclosed(f.Text[:start], firstLine(f.Text[start:])); at >= 0 {
 		open := f.Text[at : at+1]
 		closing := strings.NewReplacer("[", "]", "{", "}").Replace(open)
 		return diag.New(CodeSyntax, f.Span(at, at+1), "this `"+open+"` is never closed", "add the closing `"+closing+"`")
@@ -97,10 +100,10 @@ func explain(f *source.File, refused error) diag.Diagnostic {
 	before := "\n" + strings.TrimRight(f.Text[:start], " \t")
 	line, _, _ := strings.Cut(firstLine(f.Text[start:]), " #")
 	line = before[len(before)-1:] + strings.TrimRight(line, " ")
-	for _, m := range mistakes(said) {
-		place := regexp.MustCompile("(?s)" + m.text).FindStringSubmatchIndex(line)
-		if place != nil && regexp.MustCompile(m.said).MatchString(said) {
-			at := f.Span(start+place[2]-1, start+place[3]-1)
+	for _, m := range syntaxHints(errText) {
+		match := regexp.MustCompile("(?s)" + m.linePattern).FindStringSubmatchIndex(line)
+		if match != nil && regexp.MustCompile(m.errPattern).MatchString(errText) {
+			at := f.Span(start+match[2]-1, start+match[3]-1)
 			fill := strings.NewReplacer("%s", at.Text())
 			return diag.New(m.code, at, fill.Replace(m.message), fill.Replace(m.help))
 		}
@@ -109,9 +112,9 @@ func explain(f *source.File, refused error) diag.Diagnostic {
 		"start the lines of one level in one column, and close all quotes and brackets")
 }
 
-// noBreakSpace returns the first no-break space that stands for the indentation or follows a `:` or `-`, if a refused
-// text is YAML with spaces in their place. Else it returns -1.
-func noBreakSpace(text string) int {
+// findNoBreakSpace returns the offset of the first no-break space (U+00A0) that is used as indentation or follows a `:`
+// or `-`. It returns -1 if there is none, or if text is invalid YAML even with ordinary spaces instead.
+func findNoBreakSpace(text string) int {
 	const space = "\u00a0"
 	if !strings.Contains(text, space) {
 		return -1
@@ -123,10 +126,10 @@ func noBreakSpace(text string) int {
 	return at[1] - len(space)
 }
 
-// unclosed returns the last bracket or quote that is still open at the end of a text, or -1. rest is the end of its
-// last line. Lines inside a bracket are indented deeper than its own line, so the bracket is open if one of them is
-// not.
-func unclosed(text, rest string) int {
+// findUnclosed returns the offset of the last bracket or quote that is still open at the end of text, or -1. rest is
+// the remainder of the last line of text. Lines inside a bracket are indented deeper than the line that opens it, so
+// the bracket is considered unclosed only if a later line is not.
+func findUnclosed(text, rest string) int {
 	at := len(text) - 1
 	if at >= 0 && strings.IndexByte(`"'`, text[at]) >= 0 { // the parser took it for the closing one
 		at = strings.LastIndexByte(text[:at], text[at])
@@ -155,29 +158,31 @@ func unclosed(text, rest string) int {
 	return -1
 }
 
-// firstRefused returns the first line at which yaml.v3 refuses a text. Its errors often name another one.
-func firstRefused(f *source.File, refused error) int {
-	if second, ok := errors.AsType[secondDocumentError](refused); ok {
+// firstErrorLine returns the first line of f at which yaml.v3 fails with parseErr. It bisects on prefixes of the text,
+// because the error itself often names a different line.
+func firstErrorLine(f *source.File, parseErr error) int {
+	if second, ok := errors.AsType[secondDocumentError](parseErr); ok {
 		return second.line
 	}
 	return 1 + sort.Search(strings.Count(f.Text, "\n"), func(line int) bool {
 		_, err := decode(f.Text[:f.Offset(line+2, 1)])
-		return err != nil && err.Error() == refused.Error()
+		return err != nil && err.Error() == parseErr.Error()
 	})
 }
 
-// askGoccy returns where and why goccy/go-yaml refuses a text, or "". It does not try large and deeply nested texts,
-// which take too much time and memory, nor a `*` without a name, which it accepts.
-func askGoccy(f *source.File, said string) (at int, message string) {
+// goccyError parses f with goccy/go-yaml, and returns the offset and the message of its error, or "" if there is none.
+// errText is the message of yaml.v3. It skips large or deeply nested texts, which take too much time and memory, and a
+// `*` without a name, which goccy/go-yaml accepts.
+func goccyError(f *source.File, errText string) (at int, message string) {
 	defer func() { _ = recover() }()
-	if len(f.Text) > 32<<10 || strings.Contains(said, "max depth") || strings.Contains(said, "alphabetic") {
+	if len(f.Text) > 32<<10 || strings.Contains(errText, "max depth") || strings.Contains(errText, "alphabetic") {
 		return 0, ""
 	}
 	_, err := parser.ParseBytes([]byte(f.Text), 0, parser.AllowDuplicateMapKey())
-	var refused yaml.Error
-	if !errors.As(err, &refused) {
+	var syntaxErr yaml.Error
+	if !errors.As(err, &syntaxErr) {
 		return 0, ""
 	}
-	p := refused.GetToken().Position
-	return f.Offset(p.Line, p.Column), refused.GetMessage()
+	p := syntaxErr.GetToken().Position
+	return f.Offset(p.Line, p.Column), syntaxErr.GetMessage()
 }

@@ -6,15 +6,16 @@ import (
 	"tailor/internal/source"
 )
 
-// Written returns the tree of a file as its text has it: an alias is a scalar such as `*name`, and `<<` is a key like
-// any other. [Parse] must have returned a node for the file.
-func Written(f *source.File) *Node {
-	doc, _ := decode(f.Text) // Parse has read it
+// ParseAsWritten parses f without expanding aliases and merge keys: an alias is a scalar such as `*name`, and `<<` is
+// an ordinary key. [Parse] must have returned a node for f.
+func ParseAsWritten(f *source.File) *Node {
+	doc, _ := decode(f.Text) // cannot fail, because Parse succeeded
 	keepAliases(&doc)
 	r := reader{file: f, text: f.Text, line: 1, column: 1, anchors: map[*yaml.Node]*Node{}}
 	return r.node(doc.Content[0], 0)
 }
 
+// keepAliases turns the aliases and merge keys in n into strings, in place, so that reader does not expand them.
 func keepAliases(n *yaml.Node) {
 	switch {
 	case n.Kind == yaml.AliasNode:

@@ -18,48 +18,50 @@ import (
 
 const (
 	setID = fs.ModeSetuid | fs.ModeSetgid
-	// countedBits are the bits of a mode that count for a digest. The others depend on the umask of a checkout.
-	countedBits = setID | 0o100
-	// maxPointer is the size in bytes from which a file cannot be a pointer of Git LFS.
-	maxPointer = 1024
+	// digestModeBits are the mode bits that affect a digest. The other bits depend on the umask of a checkout.
+	digestModeBits = setID | 0o100
+	// maxLFSPointer is the size limit of a Git LFS pointer in bytes. A file of this size or larger is never a pointer.
+	maxLFSPointer = 1024
 )
 
-// asset returns the asset of a file or an empty directory.
-func (f *finder) asset(name string, info fs.FileInfo, by diag.Label) *Asset {
-	if a := f.known[name]; a != nil {
+// assetFor returns the asset for the file or empty directory name, and creates it on first use. by is the value that
+// names it. A file small enough to be a Git LFS pointer is hashed at once.
+func (f *finder) assetFor(name string, info fs.FileInfo, by diag.Label) *Asset {
+	if a := f.assetCache[name]; a != nil {
 		return a
 	}
-	a := &Asset{Path: name, Mode: info.Mode(), by: by}
-	f.known[name] = a
+	a := &Asset{Path: name, Mode: info.Mode(), namedAt: by}
+	f.assetCache[name] = a
 	f.b.Sources.Add(info)
 	if info.IsDir() {
-		a.Mode, a.ignored = a.Mode&^setID, f.o.Git != nil // a directory inherits these bits
+		a.Mode, a.gitIgnored = a.Mode&^setID, f.o.Git != nil // a directory inherits these bits
 		return a
 	}
 	if f.o.Git != nil {
 		mode, ok := f.o.Git.Keeps(filepath.Join(f.b.Dir, name), a.Mode)
-		a.Mode, a.ignored = mode, !ok
+		a.Mode, a.gitIgnored = mode, !ok
 	}
-	if a.bits = a.Mode & countedBits; a.bits&setID != 0 && !isOurs(info) {
+	if a.digestBits = a.Mode & digestModeBits; a.digestBits&setID != 0 && !canCopyOwner(info) {
 		a.Mode &^= setID
 	}
-	if info.Size() > 0 && info.Size() < maxPointer {
-		if text, err := f.read(name, maxPointer); err == nil && len(text) < maxPointer { // else hashFiles reads it
-			a.Sum, a.lfs = Sum(text), lfsContent(text)
+	if info.Size() > 0 && info.Size() < maxLFSPointer {
+		// else hashFiles reads it
+		if text, err := f.readPrefix(name, maxLFSPointer); err == nil && len(text) < maxLFSPointer {
+			a.Sum, a.lfsID = Sum(text), lfsObjectID(text)
 		}
 	}
 	return a
 }
 
-// isOurs reports whether a file that this process makes can have the owner and the group of a file.
-func isOurs(info fs.FileInfo) bool {
+// canCopyOwner reports whether a file that this process creates can have the same owner and group as info.
+func canCopyOwner(info fs.FileInfo) bool {
 	stat, ok := info.Sys().(*syscall.Stat_t)
-	groups, _ := os.Getgroups() // without them only the first group counts
+	groups, _ := os.Getgroups() // on error, only the effective group is checked
 	return ok && int(stat.Uid) == os.Geteuid() && slices.Contains(append(groups, os.Getegid()), int(stat.Gid))
 }
 
-// lfsContent returns the SHA-256 in a pointer of Git LFS, and "" for any other text.
-func lfsContent(text []byte) string {
+// lfsObjectID returns the SHA-256 that a Git LFS pointer records, or "" if text is not a pointer.
+func lfsObjectID(text []byte) string {
 	if !bytes.HasPrefix(text, []byte("version https://git-lfs.github.com/spec/")) {
 		return ""
 	}
@@ -68,33 +70,34 @@ func lfsContent(text []byte) string {
 	return string(bytes.TrimSpace(sum))
 }
 
-// fingerprint returns what a digest takes from the asset: its content, and its executable and set-id bits. A pointer of
-// Git LFS has the fingerprint of the file that it stands for.
+// fingerprint returns what the asset contributes to a digest: its content hash, and its executable and set-id bits. A
+// Git LFS pointer has the same fingerprint as the file that it points to.
 func (a *Asset) fingerprint() string {
-	return cmp.Or(a.lfs, a.Sum) + " " + strconv.FormatUint(uint64(a.bits), 8)
+	return cmp.Or(a.lfsID, a.Sum) + " " + strconv.FormatUint(uint64(a.digestBits), 8)
 }
 
 func byPath(a, b *Asset) int { return strings.Compare(a.Path, b.Path) }
 
-// link finds a base image. It is too large to copy or hash.
-func (s *search) link(name, shown string) {
-	s.await(name)
+// linkBaseImage adds the base image at name to the result as a symbolic link, because it is too large to copy or hash.
+// shown is the path to use in messages.
+func (s *search) linkBaseImage(name, shown string) {
+	s.dependOnParentDir(name)
 	target := filepath.Join(s.b.Dir, name)
 	info, err := s.b.root.Stat(name)
 	if render.Escapes(err) { // whoever packs the output directory would follow the link
-		s.outside(shown)
+		s.noteOutside(shown)
 	}
 	if err != nil || !info.Mode().IsRegular() || render.InGit(name) || strings.HasPrefix(path.Base(name), Reserved) {
 		return
 	}
-	if s.links[name] == nil {
-		s.links[name] = &Asset{Path: name, Mode: fs.ModeSymlink, Target: target, Optional: true, by: s.by}
+	if s.baseLinks[name] == nil {
+		s.baseLinks[name] = &Asset{Path: name, Mode: fs.ModeSymlink, Target: target, Optional: true, namedAt: s.namedAt}
 		s.b.Sources.Add(info)
 	}
-	s.named, s.assets = []string{name}, []*Asset{s.links[name]}
-	if !s.o.AllowMissing && info.Size() < maxPointer { // a comparison must not fetch a base image
-		if text, _ := s.read(name, maxPointer); lfsContent(text) != "" {
-			s.pointer(shown)
+	s.named, s.assets = []string{name}, []*Asset{s.baseLinks[name]}
+	if !s.o.AllowMissing && info.Size() < maxLFSPointer { // a comparison must not fetch a base image
+		if text, _ := s.readPrefix(name, maxLFSPointer); lfsObjectID(text) != "" {
+			s.noteLFSPointer(shown)
 		}
 	}
 }

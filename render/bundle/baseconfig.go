@@ -14,13 +14,13 @@ import (
 type BaseConfig struct {
 	// Path is relative to the root of the bundle.
 	Path string
-	// Root is nil if the file is empty or cannot be read.
+	// Root is nil if the file is empty or cannot be read or parsed.
 	Root *yamltree.Node
 
-	by mention
+	namedBy mention // the item of `baseConfigs` that names it
 }
 
-// BaseConfigs returns the base configs of the config and theirs, in the order in which Image Customizer applies them.
+// BaseConfigs returns the direct and indirect base configs of c, in the order in which Image Customizer applies them.
 func (c *Config) BaseConfigs() []BaseConfig {
 	if c.inputs == nil {
 		return nil
@@ -28,31 +28,32 @@ func (c *Config) BaseConfigs() []BaseConfig {
 	return c.inputs.bases
 }
 
-// parsed is the content of a base config.
-type parsed struct {
+// parsedConfig is a parsed base config, with those of its values that may name files.
+type parsedConfig struct {
 	root     *yamltree.Node
 	mentions []mention
 	faults   []diag.Diagnostic
 }
 
-func (f *finder) parse(name string) parsed {
-	p, known := f.configs[name]
-	if !known {
-		text, _ := f.read(name, yamltree.MaxFile+1) // hashFiles reports the error
-		shown, _ := filepath.Rel(f.prefix, name)    // both are below one root
+// parseBaseConfig parses the base config at name and caches the result.
+func (f *finder) parseBaseConfig(name string) parsedConfig {
+	p, cached := f.configCache[name]
+	if !cached {
+		text, _ := f.readPrefix(name, yamltree.MaxFile+1) // hashFiles reports the error
+		shown, _ := filepath.Rel(f.prefix, name)          // both are below one root
 		p.root, p.faults = yamltree.Parse(source.New(shown, text))
-		s := f.scope(path.Dir(name))
+		s := f.newScope(path.Dir(name))
 		p.mentions = s.appendMentions(nil, p.root, nil)
-		f.configs[name] = p
+		f.configCache[name] = p
 	}
 	return p
 }
 
-// baseConfig adds the files that a base config names.
-func (t tracer) baseConfig(m mention, file *Asset) {
-	p := t.parse(file.Path)
-	if t.once(request{inConfig, "", file.Path}) {
-		if p.root == nil && len(p.faults) > 0 && file.lfs == "" && !t.exports() {
+// followBaseConfig adds file, the base config that m names, to the trace, after the files that it names in turn.
+func (t tracer) followBaseConfig(m mention, file *Asset) {
+	p := t.parseBaseConfig(file.Path)
+	if t.firstVisit(request{inConfig, "", file.Path}) {
+		if p.root == nil && len(p.faults) > 0 && file.lfsID == "" && !t.isExport() {
 			d := p.faults[0]
 			d.Severity, d.Code = diag.Warning, render.CodeBaseConfig
 			d.Message = "cannot find the files that this base config names: " + d.Message
@@ -66,15 +67,15 @@ func (t tracer) baseConfig(m mention, file *Asset) {
 	t.bases = append(t.bases, BaseConfig{file.Path, p.root, m})
 }
 
-// checkChain warns of base configs that a config reaches twice.
-func (f *finder) checkChain(in *inputs) {
+// checkRepeatedBases adds a warning to in for each base config that is reached twice, if assets are copied.
+func (f *finder) checkRepeatedBases(in *inputs) {
 	first := map[string]mention{}
 	for _, base := range in.bases {
 		other, seen := first[base.Path]
 		if !seen {
-			first[base.Path] = base.by
-		} else if f.copies() {
-			d := base.by.warning(render.CodeBaseConfig, "the base config `"+base.by.value+"` is reached twice",
+			first[base.Path] = base.namedBy
+		} else if f.copiesAssets() {
+			d := base.namedBy.warning(render.CodeBaseConfig, "the base config `"+base.namedBy.value+"` is reached twice",
 				"name it once: Image Customizer takes this for a cycle")
 			d.Labels = append(d.Labels, diag.Label{Span: other.span, Text: "also here"})
 			in.problems = append(in.problems, d)

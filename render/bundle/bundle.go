@@ -2,8 +2,8 @@
 //
 // Image Customizer reads relative paths in a config from the directory of the config. So the output directory has the
 // same tree as the workspace. A [Bundle] lists what belongs into it: the configs, and as assets the files that configs
-// name. Each config has a digest. It changes with the config, its files and the cells that it is made from, but not
-// with the content of a base file or a generated one.
+// name. Each config has a digest. The digest changes with the config, its files and its parent cells, but not with the
+// content of a base image or a generated file.
 //
 //	b, err := bundle.Collect(ws, plan, &report, bundle.Options{})
 //	defer b.Close()
@@ -26,7 +26,7 @@ import (
 	"tailor/render"
 )
 
-// Options say what a bundle has. The zero Options are those of `tailor render`.
+// Options control what [Collect] puts into a bundle. The zero value matches `tailor render`.
 type Options struct {
 	// OutputDir is where the bundle will be written, or "". Files that tailor writes there are not assets.
 	OutputDir string
@@ -42,29 +42,31 @@ type Options struct {
 	CheckOnly bool
 	// AllowMissing accepts configs that name missing files.
 	AllowMissing bool
-	// ForBuild says that images will be built. A pointer of Git LFS, an empty submodule and a script that Image
-	// Customizer refuses are errors then, also with NoAssets, unless their warning is turned off.
+	// ForBuild says that images will be built. A Git LFS pointer, an empty submodule and a script that Image Customizer
+	// refuses are then errors, even with NoAssets, unless their warning is turned off.
 	ForBuild bool
-	// Conversions adds the images that are only converted, after all others.
+	// Conversions also collects the images that are only converted. They follow the other selected configs.
 	Conversions bool
-	// WithParents adds the parents that are not selected, after these.
+	// WithParents also collects the parent cells that are not selected. They come last, after any conversions.
 	WithParents bool
 	// Brief leaves out Assets and Dependencies of each [Config], which are large if many cells name a large directory.
 	Brief bool
-	// Packed leaves out the Text of each [Config], and keeps it in a fraction of the memory for [Config.Content].
+	// Packed stores the text of each [Config] compressed, in a fraction of the memory. Text is then nil; use
+	// [Config.Content].
 	Packed bool
-	// ByStamp takes the identity, size and time of a file on the disk for its content, which is not read. Such digests
-	// only serve to compare two views at one moment, so generated files count too.
+	// ByStamp uses the identity, size and modification time of a file on disk in place of a hash of its content, which
+	// is not read. Such digests are only good for comparing two views at one moment, so they include generated files
+	// too.
 	ByStamp bool
-	// Git, if set, makes digests for a comparison with a revision: only what git keeps counts. That leaves out ignored
-	// files, empty directories and set-id bits. Do not write such a bundle.
+	// Git, if set, makes digests that can be compared with those of a revision: they cover only what git can store, and
+	// so omit ignored files, empty directories and set-id bits. Do not write such a bundle.
 	Git Git
 }
 
-// Git knows the files of a working tree as git sees them.
+// Git reports how git would store the files of a working tree.
 type Git interface {
 	// Keeps returns the mode that a commit would give to a file, or false if git ignores the file. name is absolute.
-	// With the mode of a link it answers for the link itself.
+	// If mode is that of a symbolic link, the result describes the link and not its target.
 	Keeps(name string, mode fs.FileMode) (fs.FileMode, bool)
 }
 
@@ -78,31 +80,33 @@ type Bundle struct {
 	FS fs.FS
 	// Dir is the root of FS, an absolute path of the operating system.
 	Dir string
-	// Files were read and Dirs searched, besides those of the workspace. They are relative to Dir.
+	// Files are the files that were read and Dirs the directories that were searched, apart from those that define the
+	// workspace. Both are relative to Dir.
 	Files, Dirs []string
-	// Patterns are the globs with which scripts and `assets:` name assets. They start at Dir.
+	// Patterns are the globs with which scripts and `assets:` name assets. They are relative to Dir.
 	Patterns []string
-	// Unlisted are the starts of paths that images may read and that are not among Files: a script computes the rest, or
-	// they are absolute, or hold the image itself.
+	// Unlisted are prefixes of paths that images may read but that are not in Files, because a script computes the rest
+	// of the path, or the path is absolute, or it contains the directory of the image.
 	Unlisted []PathStart
-	// Guessed are more such starts, of which most are mere words of a script. Only a bundle with ByStamp has them.
+	// Guessed are less certain prefixes of the same kind; most are just words of a script. It is set only with
+	// [Options.ByStamp].
 	Guessed []PathStart
 	// Sources are the files that the bundle is made from. They must not be overwritten or removed.
 	Sources FileSet
-	// Overlaps is true when the output directory has sources in it.
+	// Overlaps is true if the output directory contains source files.
 	Overlaps bool
-	// InPlace is true when the output directory is Dir, as with `-o .`. Assets are in their place already.
+	// InPlace is true if the output directory is Dir, as with `-o .`. Assets then need no copying.
 	InPlace bool
 
 	root view.Root
 }
 
-// PathStart is the start of paths that an image may read.
+// PathStart is a prefix of paths that an image may read.
 type PathStart struct {
 	// Path is relative to the root of the bundle.
 	Path  string
 	Image *render.Image
-	// By is the value that has the path, or that names the script which has it.
+	// By is the config value that contains the path, or that names the script which contains it.
 	By diag.Label
 }
 
@@ -112,6 +116,7 @@ type Config struct {
 
 	// Path is relative to the output directory.
 	Path string
+	// Text is the rendered config. It is nil with [Options.Packed] or [Options.CheckOnly].
 	Text []byte
 	// Named are the files and directories that the config names or that its image lists. Directories end in a slash.
 	Named []string
@@ -123,14 +128,15 @@ type Config struct {
 	Parents []Parent
 	// Digest is a hash of everything that the image is made from.
 	Digest string
-	// Withheld are the permissions that a file with the config does not get, because one of its sources is private.
+	// Withheld are the permission bits to clear on the config's file, because the group or others cannot read one of
+	// its sources.
 	Withheld fs.FileMode
 
 	inputs   *inputs
-	data     [sha256.Size]byte // the hash of the config as data
-	exported bool
-	packed   packed.Text       // in place of Text
-	sum      [sha256.Size]byte // of packed
+	dataHash [sha256.Size]byte // see [DataSum]
+	exported bool              // collected for `tailor export`
+	packed   packed.Text       // replaces Text, see [Options.Packed]
+	textHash [sha256.Size]byte // of the text; set only with packed
 }
 
 // Asset is a file that configs name, an empty directory, or a link to a base image.
@@ -145,19 +151,20 @@ type Asset struct {
 	Target string
 	// Optional is true for a base image and a generated file, which users may put into the output directory themselves.
 	Optional bool
-	// Config is set for a base config that a cell makes. It is written in place of a copy, and Sum is its [DataSum].
+	// Config is set for a base config that a cell renders. It is written instead of a copy of the file, and Sum is its
+	// [DataSum].
 	Config *Config
 
-	by      diag.Label  // the first place that names the file
-	copied  bool        // not only a dependency
-	bits    fs.FileMode // the part of the mode of the source that counts for a digest
-	lfs     string      // the hash of the real content, if the file is a pointer of Git LFS
-	ignored bool        // by git, see [Options]
-	needed  bool        // it is an error if it cannot be read
+	namedAt    diag.Label  // the first value that names the file
+	copied     bool        // it belongs in the output directory; false for a mere dependency
+	digestBits fs.FileMode // the bits of the source's mode that affect a digest
+	lfsID      string      // the hash of the real content, if the file is a pointer of Git LFS
+	gitIgnored bool        // git would not store it; set only with [Options.Git]
+	needed     bool        // it is an error if it cannot be read
 }
 
-// open opens the root of the bundle. prefix is the path of the workspace in it.
-func open(w *render.Workspace) (b *Bundle, prefix string, err error) {
+// openBundle returns an empty bundle whose root is open. prefix is the path of the workspace relative to that root.
+func openBundle(w *render.Workspace) (b *Bundle, prefix string, err error) {
 	b = &Bundle{Sources: FileSet{}}
 	dir := view.WithoutLinks(w.View(), w.Dir())
 	b.Dir = filepath.Join(dir, w.Settings.BundleRoot)

@@ -42,24 +42,24 @@ type Collector struct {
 
 	plan    *render.Plan
 	finder  *finder
-	buffers []space // one for each worker
+	buffers []workerBuffers // one for each worker
 }
 
 // NewCollector opens the root of the bundle of a plan. The error, a *diag.Diagnostic, says that it cannot be read.
 func NewCollector(plan *render.Plan, o Options) (*Collector, error) {
-	b, prefix, err := open(plan.Workspace())
+	b, prefix, err := openBundle(plan.Workspace())
 	if err != nil {
 		return nil, err
 	}
 	f := newFinder(plan.Workspace(), b, prefix, o, plan)
 	b.Configs = make([]Config, plan.Count())
-	return &Collector{Bundle: b, plan: plan, finder: f, buffers: make([]space, runtime.GOMAXPROCS(0))}, nil
+	return &Collector{Bundle: b, plan: plan, finder: f, buffers: make([]workerBuffers, runtime.GOMAXPROCS(0))}, nil
 }
 
 // Add is the argument for [render.Plan.Stream]. It prints a merged config and notes the paths in it, so that its tree
 // need not be kept.
 func (c *Collector) Add(worker, index int, r render.Rendering) {
-	c.Bundle.Configs[index] = c.finder.config(r, &c.buffers[worker])
+	c.Bundle.Configs[index] = c.finder.newConfig(r, &c.buffers[worker])
 }
 
 // FindFiles finds and hashes the files that the configs name, links each config to its parents, and computes the

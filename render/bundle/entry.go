@@ -19,7 +19,9 @@ type Entry struct {
 	Path   string `json:"path"`
 	Kind   string `json:"kind"`
 	SHA256 string `json:"sha256"`
-	Old    string `json:"old,omitempty"`
+	// Old is a second hash that the file may have: that of its previous content while the manifest is pending, or that
+	// of an exported config in a layout that a person chose.
+	Old string `json:"old,omitempty"`
 
 	*ConfigEntry // nil for other kinds
 }
@@ -37,7 +39,7 @@ type ConfigEntry struct {
 	Assets     []string        `json:"assets"`
 	Digest     string          `json:"digest"`
 
-	// The manifests of releases without `version` lack the rest.
+	// The following fields are missing from manifests that have no `version`.
 	Operation    string              `json:"operation,omitempty"`
 	ResolvedBase render.ResolvedBase `json:"resolvedBase,omitzero"`
 	Output       json.RawMessage     `json:"output,omitempty"`
@@ -53,7 +55,7 @@ const (
 	KindLink      = "link"
 )
 
-// isValid reports whether tailor can have written the entry. Its path cannot lead out of the directory.
+// isValid reports whether tailor could have written the entry. The path of a valid entry cannot escape the directory.
 func (e *Entry) isValid() bool {
 	return fs.ValidPath(e.Path) && e.Path != "." && !render.InGit(e.Path) &&
 		!strings.HasPrefix(path.Base(e.Path), Reserved) &&
@@ -61,8 +63,7 @@ func (e *Entry) isValid() bool {
 		slices.Contains([]string{KindConfig, KindAsset, KindDirectory, KindLink}, e.Kind)
 }
 
-// Knows reports whether tailor wrote the content with this hash. While the manifest is pending, that can be the old
-// one.
+// Knows reports whether sum is the hash of content that tailor wrote or accepted: SHA256 or Old.
 func (e *Entry) Knows(sum string) bool { return sum == e.SHA256 || sum == e.Old && e.Old != "" }
 
 // Entry returns the entry of the config in the manifest.
@@ -70,9 +71,9 @@ func (c *Config) Entry() Entry {
 	axes, _ := c.Cell.Values.MarshalJSON() // it returns no error
 	e := &ConfigEntry{
 		Slug: c.Output.Slug, Image: c.Cell.Image.Name, Axes: axes, Arch: c.Cell.Arch, Format: c.Output.Format,
-		Base: section(c.Base), RPMSources: section(c.RPMSources),
+		Base: sectionJSON(c.Base), RPMSources: sectionJSON(c.RPMSources),
 		Sources: make([]string, 0, 4+len(c.Cell.Layers)), Assets: append([]string{}, c.Named...), Digest: c.Digest,
-		Operation: c.Cell.Image.Operation, Output: section(c.Options()),
+		Operation: c.Cell.Image.Operation, Output: sectionJSON(c.Options()),
 	}
 	if c.Base != nil {
 		e.ResolvedBase = c.Cell.ResolvedBase()
@@ -93,6 +94,7 @@ func (c *Config) Entry() Entry {
 // Entry returns the entry of the asset in the manifest.
 func (a *Asset) Entry() Entry { return Entry{Path: a.Path, Kind: a.kind(), SHA256: a.Sum} }
 
+// kind returns the Kind of the asset's manifest entry.
 func (a *Asset) kind() string {
 	switch {
 	case a.Mode.IsDir():
@@ -103,7 +105,8 @@ func (a *Asset) kind() string {
 	return KindAsset
 }
 
-func section(n *yamltree.Node) json.RawMessage {
+// sectionJSON returns n as JSON, or nil if n is nil.
+func sectionJSON(n *yamltree.Node) json.RawMessage {
 	if n == nil {
 		return nil
 	}
@@ -113,20 +116,20 @@ func section(n *yamltree.Node) json.RawMessage {
 // Sum returns the SHA-256 of a text in hexadecimal.
 func Sum(text []byte) string {
 	sum := sha256.Sum256(text)
-	var room [2 * sha256.Size]byte
-	return string(hex.AppendEncode(room[:0], sum[:]))
+	var buf [2 * sha256.Size]byte
+	return string(hex.AppendEncode(buf[:0], sum[:]))
 }
 
-// DataSum returns a hash of a config in which layout, comments and the order of keys do not count.
+// DataSum returns a hash of config that ignores formatting, comments and the order of keys.
 func DataSum(config *yamltree.Node) string { return Sum(yamltree.AppendData(nil, config)) }
 
-// Content returns the text of the config, also if it is packed. It may use room, which may be nil. Do not change the
-// result.
-func (c *Config) Content(room []byte) []byte {
+// Content returns the text of the config, unpacking it if necessary. It may reuse buf, which may be nil. Do not modify
+// the result.
+func (c *Config) Content(buf []byte) []byte {
 	if c.packed == (packed.Text{}) {
 		return c.Text
 	}
-	return c.packed.In(room)
+	return c.packed.Unpack(buf)
 }
 
 // Sum returns the [Sum] of the text of the config.
@@ -134,8 +137,8 @@ func (c *Config) Sum() string {
 	if c.packed == (packed.Text{}) {
 		return Sum(c.Text)
 	}
-	return hex.EncodeToString(c.sum[:])
+	return hex.EncodeToString(c.textHash[:])
 }
 
 // DataSum returns the [DataSum] of the config.
-func (c *Config) DataSum() string { return hex.EncodeToString(c.data[:]) }
+func (c *Config) DataSum() string { return hex.EncodeToString(c.dataHash[:]) }

@@ -9,14 +9,14 @@ import (
 // FileSet is a set of files. It finds a file under any of its names, also through links.
 type FileSet map[fileStamp][]fs.FileInfo
 
-// fileStamp is the identity of a file, with the size and the modification time of one on the disk.
+// fileStamp identifies a file. For a file on disk it includes the size and the modification time.
 type fileStamp struct {
 	size, time int64
 	id         view.ID
 }
 
 func stampOf(info fs.FileInfo) fileStamp {
-	if info.Sys() == nil { // it cannot change, and a revision would fetch it for its size
+	if info.Sys() == nil { // not on disk: it cannot change, and Size would fetch it from a revision
 		return fileStamp{id: view.IDOf(info)}
 	}
 	return fileStamp{info.Size(), info.ModTime().UnixNano(), view.IDOf(info)}

@@ -15,55 +15,56 @@ import (
 	"tailor/render"
 )
 
-// finder finds the files that configs name.
+// finder holds the state of one [Collect]. It finds the files that configs name, and caches what it reads.
 type finder struct {
 	w       *render.Workspace
 	b       *Bundle
 	o       Options
 	prefix  string // path of the workspace in the bundle
 	report  *diag.Report
-	outputs map[string]bool // paths that tailor writes; false for directories with sources
-	// addWritten adds what earlier runs wrote among the sources to outputs. It reads the manifest, so it is called late.
-	addWritten func()
+	outputs map[string]bool // true for paths that tailor writes; false for other directories, as those with sources
+	// addOldOutputs adds the files that earlier runs wrote to outputs. It is nil unless the output directory contains
+	// sources. It reads the manifest, so it is called lazily.
+	addOldOutputs func()
 
-	sources   FileSet // the files that define the workspace
-	images    map[*render.Image]*image
-	imageDirs map[string]bool
-	known     map[string]*Asset // by path
-	links     map[string]*Asset // to base images, by path
-	dirs      map[string]bool   // the directories that were searched
-	needed    int               // how many of known are not just RPMs
-	tooMany   bool              // files are named; reported already
+	sources      FileSet // the files that define the workspace
+	images       map[*render.Image]*image
+	imageDirs    map[string]bool   // true for the directory of each image that has a config
+	assetCache   map[string]*Asset // every file and empty directory found, by path
+	baseLinks    map[string]*Asset // the links to base images, by path
+	searchedDirs map[string]bool   // becomes Bundle.Dirs
+	neededCount  int               // how many assets are named outside `rpmSources`
+	overLimit    bool              // maxAssets was exceeded, and that is reported
 
-	// What was read, by path: images share files.
-	infos   map[string]fs.FileInfo
-	entries map[string][]fs.DirEntry
-	scripts map[string][]ic.ScriptPath
-	configs map[string]parsed
+	// Caches of what was read, by path, because images share files.
+	statCache   map[string]fs.FileInfo
+	dirCache    map[string][]fs.DirEntry
+	scriptCache map[string][]ic.ScriptPath
+	configCache map[string]parsedConfig
 
-	makers     *makers
-	configAt   func(string) *render.Rendering
-	baseCells  map[string]*found // by path; nil for a base config that no cell makes
-	baseAssets []*Asset          // of baseCells
+	producers     *producerIndex
+	configAt      func(string) *render.Rendering // see [render.Workspace.ConfigAt]
+	renderedBases map[string]*searchResult       // by path; nil for a base config that no cell renders
+	baseAssets    []*Asset                       // the assets of renderedBases
 }
 
-// image has what the configs of one image share.
+// image holds the state and the caches that all configs of one image share.
 type image struct {
 	scope
 
-	of         *render.Image
-	header     string            // before the text of each config
-	hasPrivate bool              // not everybody may read all its sources
-	required   []yamltree.Path   // the places of `checks.files`
-	generated  []string          // patterns of files that a later step makes
-	above      []fs.FileInfo     // dir and the directories around it
-	included   FileSet           // the files that the image includes
-	listed     found             // the files in `assets:`
-	rests      map[string]*found // see unnamed
-	found      map[request]*found
-	links      map[string][]*Asset // see linksTo
+	def          *render.Image
+	header       string                    // the comment before each exported config, or ""
+	hasPrivate   bool                      // the group or others cannot read one of its sources
+	fileFields   []yamltree.Path           // the config paths that `checks.files` lists
+	generated    []string                  // globs of the files that a later step generates
+	ancestorDirs []fs.FileInfo             // dir and its ancestors, up to the root
+	included     FileSet                   // the files that the image includes
+	listed       searchResult              // the files in `assets:`
+	listedCache  map[string]*searchResult  // see listedExcept
+	results      map[request]*searchResult // the cache of finder.find
+	symlinkCache map[string][]*Asset       // see symlinksOnPath
 
-	mu     sync.Mutex
+	mu     sync.Mutex // guards traces and inputs
 	traces map[mention]*trace
 	seed   maphash.Seed
 	inputs map[uint64][]*inputs // by the hash of their traces
@@ -72,30 +73,31 @@ type image struct {
 func newFinder(w *render.Workspace, b *Bundle, prefix string, o Options, plan *render.Plan) *finder {
 	f := &finder{
 		w: w, b: b, o: o, prefix: prefix, report: &diag.Report{}, outputs: map[string]bool{".": false},
-		images: map[*render.Image]*image{}, imageDirs: map[string]bool{}, dirs: map[string]bool{},
-		known: map[string]*Asset{}, links: map[string]*Asset{}, infos: map[string]fs.FileInfo{},
-		entries: map[string][]fs.DirEntry{}, scripts: map[string][]ic.ScriptPath{}, configs: map[string]parsed{},
-		configAt: w.ConfigAt(), baseCells: map[string]*found{},
+		images: map[*render.Image]*image{}, imageDirs: map[string]bool{}, searchedDirs: map[string]bool{},
+		assetCache: map[string]*Asset{}, baseLinks: map[string]*Asset{}, statCache: map[string]fs.FileInfo{},
+		dirCache: map[string][]fs.DirEntry{}, scriptCache: map[string][]ic.ScriptPath{}, configCache: map[string]parsedConfig{},
+		configAt: w.ConfigAt(), renderedBases: map[string]*searchResult{},
 	}
-	f.makers = newMakers(f)
+	f.producers = newProducerIndex(f)
 	f.findOutputs(plan)
-	f.sources = f.fileSet(w.Sources())
+	f.sources = f.addSources(w.Sources())
 	for _, img := range w.Images {
 		f.imageDirs[path.Join(prefix, img.Dir)] = !img.Converts()
 		if b.Overlaps { // nothing that any image includes may be overwritten
-			f.fileSet(slices.Concat(img.Included()))
+			f.addSources(slices.Concat(img.Included()))
 		}
 	}
 	for _, c := range plan.Cells {
 		if f.images[c.Image] == nil && (o.Conversions || !c.Image.Converts()) {
-			f.images[c.Image] = f.image(c.Image)
+			f.images[c.Image] = f.newImage(c.Image)
 		}
 	}
 	return f
 }
 
-// fileSet returns a set of files of the workspace, and adds them to the sources of the bundle.
-func (f *finder) fileSet(names []string) FileSet {
+// addSources adds the workspace files names to the Sources of the bundle, and returns them as a set. It skips missing
+// files.
+func (f *finder) addSources(names []string) FileSet {
 	out := FileSet{}
 	for _, name := range names {
 		info := f.w.Info(name)
@@ -110,39 +112,41 @@ func (f *finder) fileSet(names []string) FileSet {
 	return out
 }
 
-func (f *finder) image(img *render.Image) *image {
+// newImage returns the shared state for the configs of img, and finds the files in its `assets:`.
+func (f *finder) newImage(img *render.Image) *image {
 	documents, texts := img.Included()
-	f.fileSet(texts)
+	f.addSources(texts)
 	out := &image{
-		of: img, scope: f.scope(path.Join(f.prefix, img.Dir)), included: f.fileSet(documents), required: img.Files,
-		rests: map[string]*found{}, found: map[request]*found{}, traces: map[mention]*trace{},
-		seed: maphash.MakeSeed(), inputs: map[uint64][]*inputs{}, links: map[string][]*Asset{},
+		def: img, scope: f.newScope(path.Join(f.prefix, img.Dir)), included: f.addSources(documents), fileFields: img.Files,
+		listedCache: map[string]*searchResult{}, results: map[request]*searchResult{}, traces: map[mention]*trace{},
+		seed: maphash.MakeSeed(), inputs: map[uint64][]*inputs{}, symlinkCache: map[string][]*Asset{},
 	}
 	sources := slices.Concat(documents, texts, []string{img.Path})
 	for _, fragment := range img.Fragments {
 		sources = append(sources, path.Join(img.Dir, fragment.Path))
 	}
-	out.hasPrivate = f.withheld(sources) != 0
-	if f.w.Settings.ExportHeader && f.exports() {
-		out.header = header(img)
+	out.hasPrivate = f.withheldPerms(sources) != 0
+	if f.w.Settings.ExportHeader && f.isExport() {
+		out.header = exportHeader(img)
 	}
 	for _, glob := range img.Generated {
 		out.generated = append(out.generated, path.Join(render.EscapeGlob(f.prefix), glob))
 	}
 	for dir := out.dir; ; dir = path.Dir(dir) {
 		if info, err := f.b.root.Stat(dir); err == nil {
-			out.above = append(out.above, info)
+			out.ancestorDirs = append(out.ancestorDirs, info)
 		}
 		if dir == "." {
 			break
 		}
 	}
-	f.list(out, img.Assets)
+	f.findListedAssets(out, img.Assets)
 	return out
 }
 
-// withheld returns the permissions that a config lacks if it is merged from some sources, and the params of all images.
-func (f *finder) withheld(sources []string) (bits fs.FileMode) {
+// withheldPerms returns the permission bits to clear on a config that is merged from the files sources. If the
+// workspace defines params, its own file is a source too. See [view.Withheld].
+func (f *finder) withheldPerms(sources []string) (bits fs.FileMode) {
 	if f.w.Params() != nil {
 		sources = append(sources, f.w.Marker())
 	}
@@ -154,8 +158,8 @@ func (f *finder) withheld(sources []string) (bits fs.FileMode) {
 	return bits
 }
 
-// place returns the path of a config in the output directory.
-func (f *finder) place(name string) string {
+// outputPath converts the path of a config from relative to the workspace to relative to the output directory.
+func (f *finder) outputPath(name string) string {
 	switch {
 	case f.o.Flat:
 		return path.Base(name)
@@ -165,17 +169,17 @@ func (f *finder) place(name string) string {
 	return path.Join(f.prefix, name)
 }
 
-// copies reports whether assets are copied.
-func (f *finder) copies() bool { return !f.o.NoAssets && !f.exports() }
+// copiesAssets reports whether assets are copied.
+func (f *finder) copiesAssets() bool { return !f.o.NoAssets && !f.isExport() }
 
-// exports reports whether the configs are those of `tailor export`.
-func (f *finder) exports() bool { return f.o.Flat || f.o.Beside }
+// isExport reports whether the configs are those of `tailor export`.
+func (f *finder) isExport() bool { return f.o.Flat || f.o.Beside }
 
-// finish lists all files that were found, and reports assets with the path of a config.
+// finish sets the Dirs, Files and Assets of the bundle, and reports each asset that would overwrite a config.
 func (f *finder) finish() {
-	f.b.Dirs = slices.Sorted(maps.Keys(f.dirs))
-	assets := f.links
-	for name, a := range f.known {
+	f.b.Dirs = slices.Sorted(maps.Keys(f.searchedDirs))
+	assets := f.baseLinks
+	for name, a := range f.assetCache {
 		if a.Mode.IsRegular() {
 			f.b.Files = append(f.b.Files, name)
 		}
@@ -185,7 +189,7 @@ func (f *finder) finish() {
 	}
 	slices.Sort(f.b.Files)
 	f.b.Files = slices.Compact(f.b.Files)
-	if !f.copies() || len(assets)+len(f.baseAssets) == 0 {
+	if !f.copiesAssets() || len(assets)+len(f.baseAssets) == 0 {
 		return
 	}
 	configs := make(map[string]string, len(f.b.Configs))
@@ -201,7 +205,7 @@ func (f *finder) finish() {
 	for _, a := range f.b.Assets {
 		for name := a.Path; name != "."; name = path.Dir(name) {
 			if slug, ok := configs[name]; ok {
-				d := diag.Diagnostic{Code: CodeCollision, Labels: []diag.Label{a.by}, Help: "rename the file"}
+				d := diag.Diagnostic{Code: CodeCollision, Labels: []diag.Label{a.namedAt}, Help: "rename the file"}
 				d.Message = "`" + a.Path + "` would be copied over the config of `" + slug + "`"
 				f.report.Add(d)
 			}

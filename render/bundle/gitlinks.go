@@ -9,32 +9,34 @@ import (
 	"tailor/internal/relpath"
 )
 
-// countLinks lets the links on a path count for a comparison with a revision, if they lead to ignored files or to
-// none: git keeps such a link, and not the content. The assets from an index on are those of the path.
-func (s *search) countLinks(name string, first int) {
+// addSymlinkInputs adds the symbolic links on the path name to the digest inputs if they lead to ignored files or to
+// none, because git stores such a link but not its target. It applies only with [Options.Git]. s.assets[first:] are the
+// assets that were found at name.
+func (s *search) addSymlinkInputs(name string, first int) {
 	if s.o.Git == nil || !s.kind.isDeclared() {
 		return
 	}
 	files := slices.DeleteFunc(slices.Clone(s.assets[first:]), func(a *Asset) bool { return a.Mode.IsDir() })
-	if len(files) == 0 || slices.ContainsFunc(files, func(a *Asset) bool { return a.ignored }) {
-		s.counted = append(s.counted, s.linksTo(name)...)
+	if len(files) == 0 || slices.ContainsFunc(files, func(a *Asset) bool { return a.gitIgnored }) {
+		s.digestAssets = append(s.digestAssets, s.symlinksOnPath(name)...)
 	}
 }
 
-// linksTo returns the links that git keeps on the way to a file.
-func (s *search) linksTo(name string) []*Asset {
-	links, known := s.img.links[name]
-	if known || name == "." || !fs.ValidPath(name) {
+// symlinksOnPath returns the symbolic links that are followed to resolve name, except for ignored and generated ones.
+// Results are cached for each image.
+func (s *search) symlinksOnPath(name string) []*Asset {
+	links, cached := s.img.symlinkCache[name]
+	if cached || name == "." || !fs.ValidPath(name) {
 		return links
 	}
-	s.img.links[name] = nil // ends a cycle
-	links = s.linksTo(path.Dir(name))
+	s.img.symlinkCache[name] = nil // ends a cycle
+	links = s.symlinksOnPath(path.Dir(name))
 	if target, err := s.b.root.ReadLink(name); err == nil {
-		links = slices.Concat(links, s.linksTo(relpath.Resolve(path.Dir(name), target)))
+		links = slices.Concat(links, s.symlinksOnPath(relpath.Resolve(path.Dir(name), target)))
 		if _, ok := s.o.Git.Keeps(filepath.Join(s.b.Dir, name), fs.ModeSymlink); ok && !s.img.isGenerated(name) {
-			links = append(links, &Asset{Path: name, Mode: fs.ModeSymlink, Sum: Sum([]byte(target)), by: s.by})
+			links = append(links, &Asset{Path: name, Mode: fs.ModeSymlink, Sum: Sum([]byte(target)), namedAt: s.namedAt})
 		}
 	}
-	s.img.links[name] = links
+	s.img.symlinkCache[name] = links
 	return links
 }

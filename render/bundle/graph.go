@@ -12,19 +12,21 @@ import (
 	"tailor/render"
 )
 
-// Parent is a cell whose image another one is made from. Its digest is a part of that of its child.
+// Parent is a cell whose image another cell is built from. Its digest is part of the child's digest.
 type Parent struct {
 	*Config
 
-	// IsBase is false for an image that the child packs, as an installer does.
+	// IsBase is true for the child's base image, and false for an image that the child packs, as an installer does, or
+	// only depends on.
 	IsBase bool
-	// Packed is the path in the bundle at which the child reads such an image. It is "" if the child only depends on it.
+	// Packed is the bundle path at which the child reads a packed image. It is "" for a base image and for a mere
+	// dependency.
 	Packed string
 	// At is the value that names the image.
 	At diag.Label
 }
 
-// Ancestors returns the parents of the config and theirs, each once, in an order in which they can be built.
+// Ancestors returns the direct and indirect parents of c, each once, in an order in which they can be built.
 func (c *Config) Ancestors() (all []*Config) {
 	var add func(*Config)
 	add = func(c *Config) {
@@ -39,68 +41,71 @@ func (c *Config) Ancestors() (all []*Config) {
 	return all
 }
 
-// reference is a value that may name the image of a cell.
-type reference struct {
+// parentRef is a value that may name the image of another cell. The graph resolves it to a [Parent].
+type parentRef struct {
 	Parent // without a Config
 
-	makers []*render.Rendering
-	bySlug bool // it is a `base.cell`
+	producers []*render.Rendering // the cells that write the named image
+	bySlug    bool                // it is a `base.cell`
 }
 
 // graph links configs to their parents.
 type graph struct {
 	*finder
 
-	bySlug map[string]*Config // nil until a config has a parent
-	// others finds the inputs of the parents that are not selected. They are in its bundle, and count only for digests.
-	others     *finder
-	unselected []*Config
-	trail      []string // the slugs from a config to the parent that is being linked
-	linked     map[*Config]bool
+	bySlug map[string]*Config // built lazily, when the first parent is found
+	// parentFinder finds the inputs of unselected parents. It has a bundle of its own, so those files affect only
+	// digests and are not copied. With [Options.WithParents] it is the main finder.
+	parentFinder *finder
+	unselected   []*Config        // the parents outside the selection
+	stack        []string         // the slugs from a config up to the parent being linked, to detect cycles
+	linked       map[*Config]bool // the configs that linkParents need not visit again
 }
 
-// findParents makes the graph of the selected configs.
+// findParents sets the Parents of the selected configs and of rendered base configs, and returns the graph.
 func (f *finder) findParents(plan *render.Plan) *graph {
 	g := &graph{finder: f, linked: map[*Config]bool{}}
 	if f.o.WithParents {
-		g.others = f
+		g.parentFinder = f
 	}
 	for i := range f.b.Configs {
-		g.link(&f.b.Configs[i], f, plan)
+		g.linkParents(&f.b.Configs[i], f, plan)
 	}
 	for i := 0; i < len(f.baseAssets); i++ { //nolint:intrange // the list may grow
-		f.fillInputs(f.baseAssets[i].Config) // a base cell is written even if it is not selected
-		g.link(f.baseAssets[i].Config, f, plan)
+		f.fillInputs(f.baseAssets[i].Config) // a rendered base config is written even if it is not selected
+		g.linkParents(f.baseAssets[i].Config, f, plan)
 	}
 	return g
 }
 
-// link sets the parents of a config that a finder has made, and theirs. It leaves out a parent that closes a cycle.
-func (g *graph) link(c *Config, f *finder, plan *render.Plan) {
+// linkParents sets c.Parents, and recursively those of the parents. f is the finder that created c. A parent that would
+// close a cycle is reported and left out.
+func (g *graph) linkParents(c *Config, f *finder, plan *render.Plan) {
 	if g.linked[c] {
 		return
 	}
-	g.trail = append(g.trail, c.Output.Slug)
-	for _, ref := range append(g.baseOf(c, f.images[c.Cell.Image]), c.inputs.packed...) {
+	g.stack = append(g.stack, c.Output.Slug)
+	for _, ref := range append(g.baseRef(c, f.images[c.Cell.Image]), c.inputs.imageRefs...) {
 		g.linked[c] = true
-		r := g.choose(c, ref)
+		r := g.chooseProducer(c, ref)
 		if r == nil {
 			continue
 		}
-		if at := slices.Index(g.trail, r.Output.Slug); at >= 0 {
-			g.fail(c, ref,
-				"`"+r.Output.Slug+"` would be made from itself: "+strings.Join(g.trail[at:], " ← ")+" ← "+r.Output.Slug,
+		if at := slices.Index(g.stack, r.Output.Slug); at >= 0 {
+			g.reportNoParent(c, ref,
+				"`"+r.Output.Slug+"` would be made from itself: "+strings.Join(g.stack[at:], " ← ")+" ← "+r.Output.Slug,
 				"name another image, or a copy in another directory")
 			continue
 		}
-		ref.Config = g.configOf(r, plan)
+		ref.Config = g.parentConfig(r, plan)
 		c.Parents = append(c.Parents, ref.Parent)
 	}
-	g.trail = g.trail[:len(g.trail)-1]
+	g.stack = g.stack[:len(g.stack)-1]
 }
 
-// configOf returns the linked config of a parent.
-func (g *graph) configOf(r *render.Rendering, plan *render.Plan) *Config {
+// parentConfig returns the config for the parent r, with its own parents linked. It creates the config if r is not
+// selected.
+func (g *graph) parentConfig(r *render.Rendering, plan *render.Plan) *Config {
 	if g.bySlug == nil {
 		g.bySlug = map[string]*Config{}
 		for i := range g.b.Configs {
@@ -108,63 +113,65 @@ func (g *graph) configOf(r *render.Rendering, plan *render.Plan) *Config {
 		}
 	}
 	if c := g.bySlug[r.Output.Slug]; c != nil {
-		g.link(c, g.finder, plan)
+		g.linkParents(c, g.finder, plan)
 		return c
 	}
-	if g.others == nil {
-		g.others = newFinder(g.w, &Bundle{Dir: g.b.Dir, FS: g.b.FS, Sources: g.b.Sources, root: g.b.root}, g.prefix, g.o,
+	if g.parentFinder == nil {
+		g.parentFinder = newFinder(g.w, &Bundle{Dir: g.b.Dir, FS: g.b.FS, Sources: g.b.Sources, root: g.b.root}, g.prefix, g.o,
 			plan)
-		g.others.makers = g.makers
+		g.parentFinder.producers = g.producers
 	}
-	c := g.others.extraConfig(*r)
-	g.others.fillInputs(c)
-	g.others.report.AddIn(r.Output.Slug, c.inputs.problems...)
+	c := g.parentFinder.extraConfig(*r)
+	g.parentFinder.fillInputs(c)
+	g.parentFinder.report.AddIn(r.Output.Slug, c.inputs.problems...)
 	c.Config, g.bySlug[r.Output.Slug], g.unselected = r.Config, c, append(g.unselected, c)
-	g.link(c, g.others, plan)
+	g.linkParents(c, g.parentFinder, plan)
 	g.linked[c] = true
 	return c
 }
 
-// baseOf returns the reference to the base of a config, if a cell makes that. `base` comes before `input.image`.
-func (g *graph) baseOf(c *Config, img *image) []reference {
-	ref, base := reference{Parent: Parent{IsBase: true}}, c.Cell.ResolvedBase()
+// baseRef returns one reference to the base image of c if a cell builds that image, and nil otherwise. `base` takes
+// precedence over `input.image`.
+func (g *graph) baseRef(c *Config, img *image) []parentRef {
+	ref, base := parentRef{Parent: Parent{IsBase: true}}, c.Cell.ResolvedBase()
 	switch {
 	case c.Cell.Image.Operation == ic.Create || base.Image != "":
 	case base.Cell != "":
 		ref.At, ref.bySlug = c.Base.Get("cell").Label(""), true
-		ref.makers = g.named(c, ref, base.Cell)
+		ref.producers = g.lookupSlug(c, ref, base.Cell)
 	case base.Path != "":
 		ref.At = cmp.Or(g.w.Slot(c.Cell.BaseImage), c.Base).Get("path").Label("")
-		ref.makers = g.makers.at(img, g.absolute(g.prefix, base.Path))
-	case c.inputs.image.value != "":
-		ref.At, ref.makers = c.inputs.image.label(), g.makers.at(img, c.inputs.image.value)
+		ref.producers = g.producers.forPath(img, g.absPath(g.prefix, base.Path))
+	case c.inputs.inputImage.value != "":
+		ref.At, ref.producers = c.inputs.inputImage.label(), g.producers.forPath(img, c.inputs.inputImage.value)
 	}
-	if ref.makers == nil {
+	if ref.producers == nil {
 		return nil
 	}
-	return []reference{ref}
+	return []parentRef{ref}
 }
 
-// named returns the cell with a slug, or reports that there is none.
-func (g *graph) named(c *Config, ref reference, slug string) []*render.Rendering {
-	switch img := g.makers.of(g.w.Image(matrix.Image(slug))); {
+// lookupSlug returns the one cell that has slug. If there is none, it reports an error at ref and returns nil.
+func (g *graph) lookupSlug(c *Config, ref parentRef, slug string) []*render.Rendering {
+	switch img := g.producers.renderImage(g.w.Image(matrix.Image(slug))); {
 	case img.bySlug[slug] != nil:
 		return []*render.Rendering{img.bySlug[slug]}
 	case img.complete:
-		g.fail(c, ref, "the base `"+slug+"` is not a cell",
+		g.reportNoParent(c, ref, "the base `"+slug+"` is not a cell",
 			diag.Suggest(slug, slices.Sorted(maps.Keys(img.bySlug)), "write a whole slug; `tailor slugs` lists them"))
 	default:
-		g.fail(c, ref, "the image of the base `"+slug+"` has errors", "`tailor validate "+matrix.Image(slug)+"` shows them")
+		g.reportNoParent(c, ref, "the image of the base `"+slug+"` has errors", "`tailor validate "+matrix.Image(slug)+"` shows them")
 	}
 	return nil
 }
 
-// choose returns the maker that a reference means, or nil. Of several that write one path, that is the one with the
-// architecture and the most axis values of the child. A config that writes over its own input has no parent.
-func (g *graph) choose(c *Config, ref reference) *render.Rendering {
+// chooseProducer returns the producer that ref means for the child c. If several cells write the path, it prefers the
+// architecture of c, then the most axis values in common with c; on a tie it warns and returns nil. It also returns nil
+// if c overwrites its own input.
+func (g *graph) chooseProducer(c *Config, ref parentRef) *render.Rendering {
 	var best []*render.Rendering
-	most := -1
-	for _, r := range ref.makers {
+	bestScore := -1
+	for _, r := range ref.producers {
 		if r.Output.Slug == c.Output.Slug && !ref.bySlug && ic.FieldOutputFile.In(r.Config) != nil {
 			return nil
 		}
@@ -174,10 +181,10 @@ func (g *graph) choose(c *Config, ref reference) *render.Rendering {
 		if r.Cell.Arch == c.Cell.Arch {
 			score += len(c.Cell.Values) + 1
 		}
-		if score > most {
-			best, most = nil, score
+		if score > bestScore {
+			best, bestScore = nil, score
 		}
-		if score == most {
+		if score == bestScore {
 			best = append(best, r)
 		}
 	}
@@ -191,8 +198,9 @@ func (g *graph) choose(c *Config, ref reference) *render.Rendering {
 	return nil
 }
 
-// fail reports a reference that leads to no image. A path may also be meant as a plain file, so it gets a warning.
-func (g *graph) fail(c *Config, ref reference, message, help string) {
+// reportNoParent reports a reference that resolves to no parent. A path may also mean a plain file, so it gets only a
+// warning, unless it names an image other than the base and [Options.ForBuild] is set.
+func (g *graph) reportNoParent(c *Config, ref parentRef, message, help string) {
 	d := diag.Diagnostic{Code: render.CodeNoParent, Message: message, Help: help, Labels: []diag.Label{ref.At}}
 	if !ref.bySlug && (ref.IsBase || !g.o.ForBuild) {
 		d.Severity = diag.Warning
@@ -200,17 +208,18 @@ func (g *graph) fail(c *Config, ref reference, message, help string) {
 	g.report.AddIn(c.Output.Slug, d)
 }
 
-// finish makes the digests of the configs, and completes the bundle.
+// finish hashes the files, computes the digests, adds unselected parents if the options ask for them, and completes the
+// bundle.
 func (g *graph) finish() {
 	g.hashFiles()
-	if g.others != nil && g.others != g.finder {
-		g.others.hashFiles()
-		g.others.finish()
-		g.b.Files = g.others.b.Files
-		maps.Copy(g.dirs, g.others.dirs)
+	if g.parentFinder != nil && g.parentFinder != g.finder {
+		g.parentFinder.hashFiles()
+		g.parentFinder.finish()
+		g.b.Files = g.parentFinder.b.Files
+		maps.Copy(g.searchedDirs, g.parentFinder.searchedDirs)
 	}
-	g.digests()
-	if g.o.WithParents && !g.o.Conversions { // they were there only to name their parents
+	g.computeDigests()
+	if g.o.WithParents && !g.o.Conversions { // conversions were collected only to find their parents
 		g.b.Configs = slices.DeleteFunc(slices.Clone(g.b.Configs), func(c Config) bool { return c.Cell.Image.Converts() })
 	}
 	for _, c := range g.unselected {

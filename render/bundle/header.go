@@ -14,8 +14,8 @@ const (
 	headerAdvice = "# To keep an edit of this file, run `tailor absorb`."
 )
 
-// header returns the comment before the exported configs of an image.
-func header(img *render.Image) string {
+// exportHeader returns the comment before the exported configs of an image.
+func exportHeader(img *render.Image) string {
 	name := img.Path
 	if quoted := strconv.Quote(name); strings.Contains(quoted, `\`) { // a line break would end the comment
 		name = quoted

@@ -13,8 +13,8 @@ import (
 	"tailor/render"
 )
 
-// list finds the files in `assets:` of an image.
-func (f *finder) list(img *image, items []render.Arg) {
+// findListedAssets finds the files in `assets:` of an image.
+func (f *finder) findListedAssets(img *image, items []render.Arg) {
 	for _, item := range items {
 		at, v := diag.Label{Span: item.Span}, "`"+item.Value+"`"
 		got := f.find(img, request{inAssets, img.dir, item.Value}, at)
@@ -31,7 +31,7 @@ func (f *finder) list(img *image, items []render.Arg) {
 		case !doublestar.ValidatePattern(item.Value):
 			message, help = v+" is not a valid pattern", "close every `[` and `{`, or remove them"
 		case len(got.assets)+len(got.problems) > 0 || got.generated:
-			f.report.Add(f.warnings(got, mention{use: ic.HostFile, span: item.Span})...)
+			f.report.Add(f.diagnose(got, mention{use: ic.HostFile, span: item.Span})...)
 			continue
 		case render.WidePattern(item) != nil:
 			continue // reported already
@@ -40,39 +40,40 @@ func (f *finder) list(img *image, items []render.Arg) {
 			help = "remove the entry, or name another file"
 		default:
 			code, message = render.CodeNoAsset, "the asset "+v+" does not exist"
-			help = f.nearest(img, img.dir, item.Value, "write a path from the directory of the image, or remove the entry")
+			help = f.suggestPath(img, img.dir, item.Value, "write a path from the directory of the image, or remove the entry")
 		}
 		f.report.Add(diag.New(code, item.Span, message, help))
 	}
 	img.listed.sort()
 }
 
-// nearest returns a help that suggests the asset with the most similar name. Without one it returns otherwise.
-func (f *finder) nearest(img *image, dir, written, otherwise string) string {
-	near := render.NearFile(searchedFS{f}, path.Clean(written), path.Join(dir, written))
+// suggestPath returns a help that suggests an existing asset whose path is similar to written, which is relative to
+// dir. It returns fallback if there is none.
+func (f *finder) suggestPath(img *image, dir, written, fallback string) string {
+	near := render.NearFile(cachingFS{f}, path.Clean(written), path.Join(dir, written))
 	if near == "" || len(f.find(img, request{inHelp, dir, near}, diag.Label{}).named) == 0 {
-		return otherwise
+		return fallback
 	}
 	return "did you mean `" + near + "`?"
 }
 
-// unnamed returns the files of `assets:` that are not in some other results. So it makes no difference to a digest
-// whether `assets:` repeats what the config names. See BenchmarkFastPath/assets.
-func (img *image) unnamed(named []*found) *found {
+// listedExcept returns the digest inputs of `assets:` that are not in the results named, so that a digest does not
+// depend on whether `assets:` repeats what the config names. Results are cached. See BenchmarkFastPath/assets.
+func (img *image) listedExcept(named []*searchResult) *searchResult {
 	var key []byte
-	var repeats []*found
+	var overlapping []*searchResult
 	for _, got := range named {
-		if got.isListed {
-			key, repeats = fmt.Appendf(key, "%p", got), append(repeats, got)
+		if got.overlapsListed {
+			key, overlapping = fmt.Appendf(key, "%p", got), append(overlapping, got)
 		}
 	}
-	if img.rests[string(key)] == nil {
-		taken := found{}
-		for _, got := range repeats {
-			taken.add(got)
+	if img.listedCache[string(key)] == nil {
+		excluded := searchResult{}
+		for _, got := range overlapping {
+			excluded.add(got)
 		}
-		taken.sort()
-		img.rests[string(key)] = &found{counted: slices.DeleteFunc(slices.Clone(img.listed.counted), taken.has)}
+		excluded.sort()
+		img.listedCache[string(key)] = &searchResult{digestAssets: slices.DeleteFunc(slices.Clone(img.listed.digestAssets), excluded.has)}
 	}
-	return img.rests[string(key)]
+	return img.listedCache[string(key)]
 }

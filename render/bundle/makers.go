@@ -16,31 +16,31 @@ import (
 	"tailor/render"
 )
 
-// makers finds the cells that make an image, selected or not.
-type makers struct {
+// producerIndex finds the cells that write an image file, whether or not they are selected.
+type producerIndex struct {
 	*finder
 
-	byPath   map[[2]string][]*render.Rendering // see at
-	rendered map[*render.Image]*renderedImage
-	outputs  func() map[*render.Image][]string // see outputNames
+	byPath        map[[2]string][]*render.Rendering // the cache of forPath, by image directory and path
+	rendered      map[*render.Image]*renderedImage  // the cache of renderImage
+	cachedOutputs func() map[*render.Image][]string // outputNames, computed once
 }
 
-// renderedImage has all cells of an image that render.
+// renderedImage indexes all cells of an image that render without errors.
 type renderedImage struct {
 	bySlug   map[string]*render.Rendering
 	byOutput map[string][]*render.Rendering // by the absolute path of `output.image.path`
 	byImage  map[string][]*render.Rendering // by the file name of the built image
-	complete bool
+	complete bool                           // no cell was left out because of errors
 }
 
-func newMakers(f *finder) *makers {
-	m := &makers{finder: f, byPath: map[[2]string][]*render.Rendering{}, rendered: map[*render.Image]*renderedImage{}}
-	m.outputs = sync.OnceValue(m.outputNames)
+func newProducerIndex(f *finder) *producerIndex {
+	m := &producerIndex{finder: f, byPath: map[[2]string][]*render.Rendering{}, rendered: map[*render.Image]*renderedImage{}}
+	m.cachedOutputs = sync.OnceValue(m.outputNames)
 	return m
 }
 
-// of renders an image once. img may be nil.
-func (m *makers) of(img *render.Image) *renderedImage {
+// renderImage renders all cells of img and caches the result. The result is empty if img is nil.
+func (m *producerIndex) renderImage(img *render.Image) *renderedImage {
 	if out := m.rendered[img]; out != nil {
 		return out
 	}
@@ -57,66 +57,68 @@ func (m *makers) of(img *render.Image) *renderedImage {
 		out.bySlug[r.Output.Slug] = &all[i]
 		out.byImage[r.Output.ImageFile()] = append(out.byImage[r.Output.ImageFile()], &all[i])
 		if n := ic.FieldOutputFile.In(r.Config); n != nil {
-			name := m.absolute(path.Join(m.prefix, img.Dir), n.Value)
+			name := m.absPath(path.Join(m.prefix, img.Dir), n.Value)
 			out.byOutput[name] = append(out.byOutput[name], &all[i])
 		}
 	}
 	return out
 }
 
-// absolute returns the path of the operating system for one that starts at a directory of the bundle.
-func (f *finder) absolute(dir, name string) string {
+// absPath returns the absolute OS path of name, which is relative to the bundle directory dir unless it is absolute
+// already.
+func (f *finder) absPath(dir, name string) string {
 	return relpath.Resolve(filepath.Join(f.b.Dir, dir), name)
 }
 
-// at returns the cells that write an absolute path, which an image names. It is a built image in a directory
-// `artifacts` at or above the image, or the `output.image.path` of a config. A file of that name in any other directory
-// is a file like any other, such as a released image.
-func (m *makers) at(img *image, name string) []*render.Rendering {
+// forPath returns the cells that write name, an absolute path that img refers to. That path is either a built image in
+// a directory `artifacts` in or above the directory of img, or the `output.image.path` of a config. A file of the same
+// name in any other directory, such as a released image, is an ordinary file.
+func (m *producerIndex) forPath(img *image, name string) []*render.Rendering {
 	dir, file := filepath.Split(name)
 	isBuilt := filepath.Base(dir) == layout.DefaultImages &&
-		relpath.IsWithin(m.absolute(img.dir, "."), filepath.Join(dir, ".."))
+		relpath.IsWithin(m.absPath(img.dir, "."), filepath.Join(dir, ".."))
 	key := [2]string{img.dir, name}
-	found, known := m.byPath[key]
-	if known || !isBuilt && !ic.IsImageFile(file) {
-		return found
+	cells, cached := m.byPath[key]
+	if cached || !isBuilt && !ic.IsImageFile(file) {
+		return cells
 	}
 	if isBuilt {
-		if builders := m.builtAs(file); builders != nil {
+		if builders := m.forFileName(file); builders != nil {
 			return builders
 		}
 	}
-	mayGive := func(text string) bool {
+	mayMatchFile := func(text string) bool {
 		return template.Match(text, file, func(_, _ string) bool { return true }) != nil
 	}
 	for _, other := range m.w.Images {
-		if slices.ContainsFunc(m.outputs()[other], mayGive) {
-			found = append(found, m.of(other).byOutput[name]...)
+		if slices.ContainsFunc(m.cachedOutputs()[other], mayMatchFile) {
+			cells = append(cells, m.renderImage(other).byOutput[name]...)
 		}
 	}
-	m.byPath[key] = found
-	return found
+	m.byPath[key] = cells
+	return cells
 }
 
-// builtAs returns the cells whose image has a file name. SLUG.EXTENSION also stands for a cell with an `imageName`.
-func (m *makers) builtAs(file string) []*render.Rendering {
+// forFileName returns the cells whose built image is called file. SLUG.EXTENSION also matches a cell that has an
+// `imageName`.
+func (m *producerIndex) forFileName(file string) []*render.Rendering {
 	last := strings.LastIndexByte(file, '_') + 1
 	format, _, _ := strings.Cut(file[last:], ".")
 	slug := file[:last] + format
-	if r := m.of(m.w.Image(matrix.Image(slug))).bySlug[slug]; r != nil && file == slug+ic.Extension(format) {
+	if r := m.renderImage(m.w.Image(matrix.Image(slug))).bySlug[slug]; r != nil && file == slug+ic.Extension(format) {
 		return []*render.Rendering{r}
 	}
 	for _, img := range m.w.Images {
-		if img.ImageName() != nil && m.of(img).byImage[file] != nil {
-			return m.of(img).byImage[file]
+		if img.ImageName() != nil && m.renderImage(img).byImage[file] != nil {
+			return m.renderImage(img).byImage[file]
 		}
 	}
 	return nil
 }
 
-// outputNames returns for each image the last names of all texts below `output` in its documents. Only an image with a
-// fitting one is rendered to see what it writes.
-func (m *makers) outputNames() map[*render.Image][]string {
+// outputNames returns, for each image, the last path element of every value below an `output` key in its documents.
+// forPath renders only the images that have a matching one.
+func (m *producerIndex) outputNames() map[*render.Image][]string {
 	m.w.LoadAll()
 	names := map[*render.Image][]string{}
 	section, _, _ := strings.Cut(string(ic.FieldOutputFile), ".")

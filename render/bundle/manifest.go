@@ -17,7 +17,7 @@ import (
 	"tailor/render"
 )
 
-// Reserved is how the names of tailor's own files in an output directory start.
+// Reserved is the prefix of the names of tailor's own files in an output directory.
 const Reserved = ".tailor-"
 
 // ManifestName is the file name of the manifest in an output directory.
@@ -31,7 +31,7 @@ type Manifest struct {
 	Command string  `json:"command"`
 	Pending bool    `json:"pending"`
 	Files   []Entry `json:"files"` // sorted by path
-	// Created are the files that a pending run wants to create. Another program may have written them.
+	// Created are the files that a pending run is about to create. Another program may have written them.
 	Created []Entry `json:"created"`
 	// Version is 0 in the manifests of releases that wrote none.
 	Version int `json:"version"`
@@ -53,10 +53,10 @@ func ParseManifest(text []byte) (*Manifest, error) {
 	return ReadManifest(bytes.NewReader(text), func(*Entry) bool { return true })
 }
 
-// ReadManifest reads a manifest entry by entry, and holds only the Files that keep accepts. The error is [ErrDamaged]
-// or a *[VersionError]; the manifest is then empty.
+// ReadManifest reads a manifest entry by entry, and retains only the Files for which keep returns true. The error is
+// [ErrDamaged] or a *[VersionError]; the manifest is then empty.
 func ReadManifest(from io.ReaderAt, keep func(*Entry) bool) (*Manifest, error) {
-	decoder := func() *json.Decoder { return decoderOf(io.NewSectionReader(from, 0, math.MaxInt64)) }
+	decoder := func() *json.Decoder { return newDecoder(io.NewSectionReader(from, 0, math.MaxInt64)) }
 	m := &Manifest{}
 	if m.decode(decoder(), keep) && m.Version <= ManifestVersion && layout.Owner(m.Command).IsValid() {
 		return m, nil
@@ -69,8 +69,8 @@ func ReadManifest(from io.ReaderAt, keep func(*Entry) bool) (*Manifest, error) {
 	return &Manifest{}, ErrDamaged
 }
 
-// decoderOf returns a decoder that skips a byte order mark.
-func decoderOf(from io.Reader) *json.Decoder {
+// newDecoder returns a decoder that skips a byte order mark.
+func newDecoder(from io.Reader) *json.Decoder {
 	text := bufio.NewReaderSize(from, 1<<16)
 	if first, _, _ := text.ReadRune(); first != '\ufeff' {
 		_ = text.UnreadRune() // fails only for an empty text
@@ -78,8 +78,10 @@ func decoderOf(from io.Reader) *json.Decoder {
 	return json.NewDecoder(text)
 }
 
+// decode reads a manifest from d into m, and reports whether it is well-formed. It retains only the Files for which
+// keep returns true.
 func (m *Manifest) decode(d *json.Decoder, keep func(*Entry) bool) bool {
-	ok := isNext(d, '{')
+	ok := readDelim(d, '{')
 	for ok && d.More() {
 		switch key, _ := d.Token(); key {
 		case "version":
@@ -96,28 +98,31 @@ func (m *Manifest) decode(d *json.Decoder, keep func(*Entry) bool) bool {
 			ok = key != nil && d.Decode(&json.RawMessage{}) == nil
 		}
 	}
-	ok = ok && isNext(d, '}')
+	ok = ok && readDelim(d, '}')
 	_, err := d.Token()
 	return ok && errors.Is(err, io.EOF)
 }
 
+// decodeEntries reads a JSON array of entries, or null, and returns those for which keep returns true. ok is false if
+// an entry is invalid or the paths are not strictly increasing.
 func decodeEntries(d *json.Decoder, keep func(*Entry) bool) (entries []Entry, ok bool) {
 	if token, err := d.Token(); token != json.Delim('[') {
 		return nil, token == nil && err == nil
 	}
-	for before := ""; d.More(); {
+	for prevPath := ""; d.More(); {
 		var e Entry
-		if d.Decode(&e) != nil || !e.isValid() || e.Path <= before {
+		if d.Decode(&e) != nil || !e.isValid() || e.Path <= prevPath {
 			return nil, false
 		}
-		if before = e.Path; keep(&e) {
+		if prevPath = e.Path; keep(&e) {
 			entries = append(entries, e)
 		}
 	}
-	return entries, isNext(d, ']')
+	return entries, readDelim(d, ']')
 }
 
-func isNext(d *json.Decoder, want json.Delim) bool {
+// readDelim consumes the next token of d, and reports whether it is want.
+func readDelim(d *json.Decoder, want json.Delim) bool {
 	token, _ := d.Token()
 	return token == want
 }
@@ -161,7 +166,7 @@ func StreamManifest(to io.Writer, command string, files, created iter.Seq[[]byte
 
 // writeEntries writes the items of a list. git merges two changes only if an unchanged line is between them, so each
 // comma has a line. In a manifest that is committed, the path and the last brace have their own lines too: an entry can
-// then come or go while its neighbor changes.
+// then be added or removed while its neighbor changes.
 func writeEntries(b *bufio.Writer, entries iter.Seq[[]byte], committed bool) {
 	separator := "\n"
 	for line := range entries {

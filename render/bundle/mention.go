@@ -9,72 +9,74 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// mention is a value that may name files.
+// mention is a value of a cell or a base config that may name files, with its source location.
 type mention struct {
-	value   string
-	span    source.Span
-	via     *yamltree.Via
-	kind    kind
-	use     ic.Use
-	ownMode bool // the config gives the mode in the image
+	value    string
+	span     source.Span
+	via      *yamltree.Via // how the value was included
+	kind     requestKind
+	use      ic.Use
+	setsMode bool // the config sets the file's permissions in the image
 }
 
-func mentionOf(n *yamltree.Node, k kind, use ic.Use) mention {
+func mentionOf(n *yamltree.Node, k requestKind, use ic.Use) mention {
 	return mention{value: n.Value, span: n.Span, via: n.Via, kind: k, use: use}
 }
 
 func (m mention) label() diag.Label { return diag.Label{Span: m.span, Via: m.via.Sites()} }
 
-// scope is the directory at which the paths of a config start.
+// scope is the directory that the paths of a config are relative to, with its listing.
 type scope struct {
-	dir     string          // relative to the root of the bundle
-	names   map[string]bool // what is in dir, and `.` and `..`
-	letters [256]bool       // the first bytes of names
+	dir        string          // relative to the root of the bundle
+	names      map[string]bool // the entries of dir, and `.` and `..`
+	firstBytes [256]bool       // the first bytes of names, to reject most values quickly
 }
 
-func (f *finder) scope(dir string) scope {
+// newScope lists dir and records it as searched.
+func (f *finder) newScope(dir string) scope {
 	s := scope{dir: dir, names: map[string]bool{".": true, "..": true}}
-	f.dirs[dir] = true
+	f.searchedDirs[dir] = true
 	entries, _ := f.b.root.ReadDir(dir) // a directory that cannot be read was reported
 	for _, e := range entries {
 		s.names[e.Name()] = true
 	}
 	for name := range s.names {
-		s.letters[name[0]] = true
+		s.firstBytes[name[0]] = true
 	}
 	return s
 }
 
-// mayName reports whether a text starts like a path in the directory. It is not empty.
-func (s *scope) mayName(text string) bool {
-	if !s.letters[text[0]] {
+// mayBePath reports whether the first path element of text exists in the directory. text must not be empty.
+func (s *scope) mayBePath(text string) bool {
+	if !s.firstBytes[text[0]] {
 		return false
 	}
 	first, _, _ := strings.Cut(text, "/")
 	return s.names[first]
 }
 
-// appendMentions appends the values of a config that may name files. required are the places of `checks.files`.
-func (s *scope) appendMentions(out []mention, config *yamltree.Node, required []yamltree.Path) []mention {
+// appendMentions appends to out the values of config that may name files. fileFields are the config paths that
+// `checks.files` lists.
+func (s *scope) appendMentions(out []mention, config *yamltree.Node, fileFields []yamltree.Path) []mention {
 	checked := map[*yamltree.Node]bool{}
-	for _, place := range required {
-		place.Each(config, func(_ yamltree.Path, n *yamltree.Node) {
+	for _, field := range fileFields {
+		field.Each(config, func(_ yamltree.Path, n *yamltree.Node) {
 			if !n.IsNull() && n.Value != "" {
-				out, checked[n] = append(out, mentionOf(n, isRead, ic.HostFile)), true
+				out, checked[n] = append(out, mentionOf(n, inFileField, ic.HostFile)), true
 			}
 		})
 	}
 	ic.EachPath(config, func(n, parent *yamltree.Node, use ic.Use) {
 		switch {
 		case use.IsRead():
-			m := mentionOf(n, isRead, use)
-			m.ownMode = ic.SetsPermissions(parent)
+			m := mentionOf(n, inFileField, use)
+			m.setsMode = ic.SetsPermissions(parent)
 			out = append(out, m)
 		case use == ic.InputImage:
-			out = append(out, mentionOf(n, isBase, use))
+			out = append(out, mentionOf(n, inInputImage, use))
 		case use != ic.UnknownUse && strings.Contains(n.Value, ic.ConfigMount):
-			out = append(out, mentionOf(n, inScript, use))
-		case use != ic.ScriptText && n.Type == yamltree.String && s.mayName(n.Value) && !checked[n]:
+			out = append(out, mentionOf(n, inMountedPath, use))
+		case use != ic.ScriptText && n.Type == yamltree.String && s.mayBePath(n.Value) && !checked[n]:
 			out = append(out, mentionOf(n, inConfig, use))
 		}
 	})
@@ -82,7 +84,7 @@ func (s *scope) appendMentions(out []mention, config *yamltree.Node, required []
 }
 
 // appendSection appends the values of `rpmSources` or `extraDependencies`.
-func appendSection(out []mention, section *yamltree.Node, k kind) []mention {
+func appendSection(out []mention, section *yamltree.Node, k requestKind) []mention {
 	if section != nil {
 		section.Walk(func(n *yamltree.Node) {
 			if !n.IsNull() && n.Value != "" {

@@ -39,17 +39,17 @@ func (f *finder) findOutputs(plan *render.Plan) {
 	f.w.LoadAll() // nothing that any image includes may be overwritten
 	for _, c := range plan.Cells {
 		for _, o := range c.Outputs {
-			f.outputs[path.Join(below, f.place(c.Path(o)))] = true
+			f.outputs[path.Join(below, f.outputPath(c.Path(o)))] = true
 		}
 	}
-	f.addWritten = sync.OnceFunc(func() {
+	f.addOldOutputs = sync.OnceFunc(func() {
 		file, err := f.w.View().Open(filepath.Join(f.b.Dir, below, ManifestName))
 		if err != nil {
 			return
 		}
 		defer file.Close()
-		new(Manifest).decode(decoderOf(file), func(e *Entry) bool { // package output reports a damaged one
-			if e.Kind == KindConfig || !f.b.InPlace { // an asset in its own place is a source
+		new(Manifest).decode(newDecoder(file), func(e *Entry) bool { // package output reports a damaged one
+			if e.Kind == KindConfig || !f.b.InPlace { // with InPlace, an asset is its own source
 				f.outputs[path.Join(below, e.Path)] = true
 			}
 			return false
@@ -57,40 +57,41 @@ func (f *finder) findOutputs(plan *render.Plan) {
 	})
 }
 
-// addOutput adds an output directory, unless it has sources in it. Then only single files in it are output. It returns
-// the path of the directory from the root, without links.
-func (f *finder) addOutput(dir string) (below string, holdsSources bool) {
+// addOutput marks dir as an output directory, unless it contains sources; then only individual files in it are outputs.
+// rel is the path of dir relative to the root of the bundle, with links resolved, or "" if dir does not exist.
+func (f *finder) addOutput(dir string) (rel string, holdsSources bool) {
 	abs := view.WithoutLinks(f.w.View(), dir)
 	_, err := f.w.View().Lstat(abs)
 	if err == nil {
-		below, err = filepath.Rel(f.b.Dir, abs)
+		rel, err = filepath.Rel(f.b.Dir, abs)
 	}
 	if dir == "" || err != nil { // it does not exist
 		return "", false
 	}
-	is, known := f.outputs[below]
-	if known && !is || strings.Trim(below, "./") == "" { // the root, or a directory above it
-		return below, true
+	isOutputDir, known := f.outputs[rel]
+	if known && !isOutputDir || strings.Trim(rel, "./") == "" { // the root, or a directory above it
+		return rel, true
 	}
-	f.outputs[below] = true
-	return below, false
+	f.outputs[rel] = true
+	return rel, false
 }
 
+// isOutput reports whether tailor writes the bundle path name.
 func (f *finder) isOutput(name string) bool {
-	if f.addWritten != nil && (!f.exports() || layout.IsYAML(name)) {
-		f.addWritten()
+	if f.addOldOutputs != nil && (!f.isExport() || layout.IsYAML(name)) {
+		f.addOldOutputs()
 	}
-	return f.outputs[name] || strings.HasPrefix(path.Base(name), Reserved) || f.isTree(path.Dir(name))
+	return f.outputs[name] || strings.HasPrefix(path.Base(name), Reserved) || f.isOutputTree(path.Dir(name))
 }
 
-// isTree reports whether tailor writes everything in a directory: it is an output directory, has a manifest, or is
-// inside such a directory.
-func (f *finder) isTree(dir string) bool {
-	is, known := f.outputs[dir]
+// isOutputTree reports whether tailor writes everything in a directory: it is an output directory, has a manifest, or
+// is inside such a directory.
+func (f *finder) isOutputTree(dir string) bool {
+	isOutputDir, known := f.outputs[dir]
 	if !known {
 		_, err := f.b.root.Lstat(path.Join(dir, ManifestName))
-		is = err == nil || f.isTree(path.Dir(dir))
-		f.outputs[dir] = is
+		isOutputDir = err == nil || f.isOutputTree(path.Dir(dir))
+		f.outputs[dir] = isOutputDir
 	}
-	return is
+	return isOutputDir
 }

@@ -19,47 +19,51 @@ const (
 	CodeScriptOutside = render.CodeScriptOutside
 )
 
-// problem is something that a search cannot take as it is.
+// problem is something wrong with a file that a search came across. finder.diagnose turns it into a diagnostic.
 type problem struct {
-	code  diag.Code
-	shown string // the path in the message
-	why   string
-	help  string
-	taken bool // the file is copied and counted nevertheless
+	code     diag.Code
+	shown    string // the path in the message
+	reason   string
+	help     string
+	included bool // the file is still copied and still affects the digest
 }
 
 func (p problem) message() string {
-	if p.taken {
-		return "`" + p.shown + "` " + p.why
+	if p.included {
+		return "`" + p.shown + "` " + p.reason
 	}
-	return "`" + p.shown + "` is not copied: " + p.why
+	return "`" + p.shown + "` is not copied: " + p.reason
 }
 
-func uncounted(shown, why string) string {
+// notInDigestMessage returns the message that the path shown does not affect the digest.
+func notInDigestMessage(shown, why string) string {
 	return "`" + shown + "` does not count for the digest: " + why
 }
 
-// leaveOut notes a file that is neither copied nor counted.
-func (s *search) leaveOut(code diag.Code, shown, why, help string) {
+// noteSkipped records a problem with a file that is neither copied nor included in the digest.
+func (s *search) noteSkipped(code diag.Code, shown, why, help string) {
 	s.problems = append(s.problems, problem{code, shown, why, help, false})
 }
 
-// remark notes a file whose copy is not what the image needs.
-func (s *search) remark(code diag.Code, shown, what, help string) {
+// noteBadCopy records a problem with a file that is copied, but whose copy is not what the image needs.
+func (s *search) noteBadCopy(code diag.Code, shown, what, help string) {
 	s.problems = append(s.problems, problem{code, shown, what, help, true})
 }
 
-func (s *search) outside(shown string) {
-	s.leaveOut(render.CodeAssetOutside, shown, "it is outside the workspace",
+// noteOutside records that the path shown is skipped because it is outside the workspace.
+func (s *search) noteOutside(shown string) {
+	s.noteSkipped(render.CodeAssetOutside, shown, "it is outside the workspace",
 		"move it into the workspace, or set `render.bundleRoot` in tailor.yaml to a directory above both")
 }
 
-func (s *search) irregular(shown, why, help string) {
-	s.leaveOut(render.CodeAssetIrregular, shown, why, help)
+// noteIrregular records that the path shown is skipped because it cannot be an asset, such as a device or a broken
+// link.
+func (s *search) noteIrregular(shown, why, help string) {
+	s.noteSkipped(render.CodeAssetIrregular, shown, why, help)
 }
 
-func (s *search) pointer(shown string) {
-	s.remark(render.CodePointer, shown, "is a Git LFS pointer, not the file itself",
+func (s *search) noteLFSPointer(shown string) {
+	s.noteBadCopy(render.CodePointer, shown, "is a Git LFS pointer, not the file itself",
 		"fetch it with `git lfs pull`, or write `lfs: true` for `actions/checkout`")
 }
 
@@ -69,51 +73,52 @@ func (m mention) warning(code diag.Code, message, help string) diag.Diagnostic {
 	}
 }
 
-// warnings returns the warnings about what a value names. Where nothing is copied, only the digest matters.
-func (f *finder) warnings(got *found, m mention) []diag.Diagnostic {
+// diagnose turns the problems of got into diagnostics at m: warnings, or errors if they stop a build. For files that
+// are not copied, it warns only that the digest omits them. For an export it returns nothing.
+func (f *finder) diagnose(got *searchResult, m mention) []diag.Diagnostic {
 	var out []diag.Diagnostic
 	for _, p := range got.problems {
 		switch {
-		case f.exports() || p.code == render.CodeSetID && m.ownMode:
-		case got.kind != isBase && f.stopsBuild(p.code): // a base may come later
+		case f.isExport() || p.code == render.CodeSetID && m.setsMode:
+		case got.kind != inInputImage && f.stopsBuild(p.code): // a base image may be fetched later
 			d := m.warning(p.code, p.message(), p.help)
 			d.Severity = diag.Error
 			out = append(out, d)
-		case p.taken && !f.mentionsCopies(p.code):
-		case p.taken || f.copies() && got.kind.isCopied() && p.code != render.CodeUncounted:
+		case p.included && !f.warnsOfBadCopy(p.code):
+		case p.included || f.copiesAssets() && got.kind.isCopied() && p.code != render.CodeUncounted:
 			out = append(out, m.warning(p.code, p.message(), p.help))
 		case got.kind.isDeclared():
-			out = append(out, m.warning(render.CodeUncounted, uncounted(p.shown, p.why), p.help))
+			out = append(out, m.warning(render.CodeUncounted, notInDigestMessage(p.shown, p.reason), p.help))
 		}
 	}
 	return out
 }
 
-// mentionsCopies reports whether to warn of a file whose copy is not what the image needs. A build copies generated
+// warnsOfBadCopy reports whether to warn of a file whose copy is not what the image needs. A build copies generated
 // files itself, also if the bundle has no assets.
-func (f *finder) mentionsCopies(code diag.Code) bool {
-	return f.copies() && !f.o.AllowMissing || code == render.CodeLateFiles
+func (f *finder) warnsOfBadCopy(code diag.Code) bool {
+	return f.copiesAssets() && !f.o.AllowMissing || code == render.CodeLateFiles
 }
 
-// stopsBuild reports whether a warning is an error, see [Options.ForBuild]. A pointer has the digest of its file, so
-// the wrong image would count as current after `git lfs pull`.
+// stopsBuild reports whether a warning with this code becomes an error, see [Options.ForBuild]. A Git LFS pointer has
+// the same digest as its file, so an image built from the pointer would still look up to date after `git lfs pull`.
 func (f *finder) stopsBuild(code diag.Code) bool {
 	return f.o.ForBuild && !f.w.Report().Off[code] &&
 		(code == render.CodePointer || code == render.CodeEmptySubmodule || code == CodeScriptOutside)
 }
 
-// refusal returns the message about a file that Image Customizer would not find or run, or nil. It is a warning for an
-// absolute path and in a base config.
-func (t tracer) refusal(m mention, got *found) *diag.Diagnostic {
+// checkUsable returns a diagnostic if Image Customizer would not find or run the file that m names, and nil otherwise.
+// It is an error, but only a warning for an absolute path or in a base config, unless it stops a build.
+func (t tracer) checkUsable(m mention, got *searchResult) *diag.Diagnostic {
 	var d diag.Diagnostic
-	switch checks := m.use.IsRead() && !t.o.AllowMissing && t.copies(); {
+	switch checks := m.use.IsRead() && !t.o.AllowMissing && t.copiesAssets(); {
 	case m.use == ic.ScriptFile && !filepath.IsLocal(m.value) && (checks || t.o.ForBuild):
-		d = m.warning(CodeScriptOutside, "the script `"+m.value+"` is outside "+t.where(),
+		d = m.warning(CodeScriptOutside, "the script `"+m.value+"` is outside "+t.describeDir(),
 			"move it there, or put a link to it there: Image Customizer refuses other scripts")
 	case !checks:
 		return nil
 	case got.missing:
-		d = t.missing(m, got)
+		d = t.missingFileWarning(m, got)
 	case got.isIrregular():
 		d = m.warning(render.CodeAssetIrregular, got.problems[0].message(), got.problems[0].help)
 	default:
@@ -126,22 +131,22 @@ func (t tracer) refusal(m mention, got *found) *diag.Diagnostic {
 }
 
 // isIrregular reports whether the request names a device, a broken link or the like.
-func (f *found) isIrregular() bool {
+func (f *searchResult) isIrregular() bool {
 	return len(f.assets) == 0 && len(f.problems) > 0 && f.problems[0].code == render.CodeAssetIrregular
 }
 
-func (t tracer) missing(m mention, got *found) diag.Diagnostic {
+func (t tracer) missingFileWarning(m mention, got *searchResult) diag.Diagnostic {
 	message := "`" + m.value + "` does not exist"
 	if len(got.problems) > 0 {
 		return m.warning(CodeNoFile, message+": the link leads nowhere", got.problems[0].help)
 	}
-	return m.warning(CodeNoFile, message, t.nearest(t.img, t.dir, m.value,
-		"paths start at "+t.where()+"; when a later step makes the file, list it in `generated:`; "+
+	return m.warning(CodeNoFile, message, t.suggestPath(t.img, t.dir, m.value,
+		"paths start at "+t.describeDir()+"; when a later step makes the file, list it in `generated:`; "+
 			"`--assets none` renders without looking for files"))
 }
 
-// where names the directory at which paths start.
-func (t tracer) where() string {
+// describeDir describes, for a message, the directory that paths are relative to.
+func (t tracer) describeDir() string {
 	if t.inBase {
 		return "the directory of this base config"
 	}

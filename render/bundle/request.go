@@ -18,176 +18,183 @@ import (
 	"tailor/render"
 )
 
-// request is a text that names files.
+// request is a path or glob to search for.
 type request struct {
-	kind  kind
-	dir   string // where the path starts, relative to the root of the bundle
+	kind  requestKind
+	dir   string // the bundle directory that value is relative to
 	value string
 }
 
-// kind is where a request stands.
-type kind uint8
+// requestKind says where the value of a request comes from. The order of the constants matters to its methods.
+type requestKind uint8
 
 const (
-	inHelp         kind = iota // a similar name that a message may suggest
-	inConfig                   // any string of a config
-	nearScript                 // any word of a script
-	isBase                     // `input.image.path`
-	isRead                     // a place of a config where Image Customizer reads a file
-	inScript                   // a path of a script that starts with the directory of the config
-	inAssets                   // an item of `assets:`
-	inDependencies             // an item of `extraDependencies`
-	inRPMSources               // an item of `rpmSources`
+	inHelp         requestKind = iota // a similar name that a message may suggest
+	inConfig                          // any string of a config
+	inScriptWord                      // any word of a script
+	inInputImage                      // `input.image.path`
+	inFileField                       // a config field from which Image Customizer reads a file
+	inMountedPath                     // a path in a script that starts with [ic.ConfigMount]
+	inAssets                          // an item of `assets:`
+	inDependencies                    // an item of `extraDependencies`
+	inRPMSources                      // an item of `rpmSources`
 )
 
-// isDeclared reports whether the request is sure to name an input of the digest.
-func (k kind) isDeclared() bool { return k >= isRead }
+// isDeclared reports whether requests of this kind are certain to name an input of the digest, unlike strings that
+// merely look like paths.
+func (k requestKind) isDeclared() bool { return k >= inFileField }
 
-func (k kind) isCopied() bool { return inHelp < k && k < inDependencies }
+// isCopied reports whether the files of such a request belong in the output directory.
+func (k requestKind) isCopied() bool { return inHelp < k && k < inDependencies }
 
-func (k kind) isOfScript() bool { return k == nearScript || k == inScript }
+func (k requestKind) isFromScript() bool { return k == inScriptWord || k == inMountedPath }
 
-// isPattern reports whether the value is a pattern, unless a file has that very name.
+// isPattern reports whether the value is a valid glob with a wildcard, in a kind of request that allows globs. A file
+// may still have that literal name.
 func (r request) isPattern() bool {
-	return (r.kind.isOfScript() || r.kind == inAssets || r.kind == inDependencies) &&
+	return (r.kind.isFromScript() || r.kind == inAssets || r.kind == inDependencies) &&
 		strings.ContainsAny(r.value, `*?[{`) && doublestar.ValidatePattern(r.value)
 }
 
-// found are the files of a request, or of several.
-type found struct {
-	kind      kind
-	value     string   // of the request
-	named     []string // relative to the root of the bundle; directories end in a slash
-	assets    []*Asset // sorted by path
-	counted   []*Asset // the assets that count for the digest
-	problems  []problem
-	untracked []Untracked
-	missing   bool   // the named file does not exist
-	generated bool   // a later step makes it
-	isListed  bool   // `assets:` has one of the files too
-	sum       string // of counted; made when it is needed
+// searchResult holds the files that one request names, or the union of several such results.
+type searchResult struct {
+	kind           requestKind
+	value          string   // of the request
+	named          []string // relative to the root of the bundle; directories end in a slash
+	assets         []*Asset // sorted by path
+	digestAssets   []*Asset // the assets that affect the digest
+	problems       []problem
+	untracked      []Untracked
+	missing        bool   // the named file does not exist
+	generated      bool   // a later step generates the named file
+	overlapsListed bool   // `assets:` also lists one of digestAssets
+	sum            string // the hash of digestAssets, computed lazily
 
-	reduced map[string]*found // see without
+	repoDataCache map[string]*searchResult // see withoutRepoData
 
-	mu       sync.Mutex
-	compared map[*found][]string // see differences
+	mu           sync.Mutex                 // guards changedCache
+	changedCache map[*searchResult][]string // see changedPaths
 }
 
 // add adds the files of another result. Call sort after the last one.
-func (f *found) add(other *found) {
+func (f *searchResult) add(other *searchResult) {
 	f.named, f.untracked = append(f.named, other.named...), append(f.untracked, other.untracked...)
-	f.assets, f.counted = append(f.assets, other.assets...), append(f.counted, other.counted...)
+	f.assets, f.digestAssets = append(f.assets, other.assets...), append(f.digestAssets, other.digestAssets...)
 }
 
 // sort sorts the files, and removes duplicates.
-func (f *found) sort() {
+func (f *searchResult) sort() {
 	slices.Sort(f.named)
 	slices.SortFunc(f.assets, byPath)
-	slices.SortFunc(f.counted, byPath)
-	f.named, f.assets, f.counted = slices.Compact(f.named), slices.Compact(f.assets), slices.Compact(f.counted)
+	slices.SortFunc(f.digestAssets, byPath)
+	f.named, f.assets, f.digestAssets = slices.Compact(f.named), slices.Compact(f.assets), slices.Compact(f.digestAssets)
 }
 
-func (f *found) has(a *Asset) bool { return holds(f.assets, a) }
+func (f *searchResult) has(a *Asset) bool { return containsPath(f.assets, a) }
 
-// holds reports whether sorted assets have one with the path of a.
-func holds(assets []*Asset, a *Asset) bool {
+// containsPath reports whether assets, which are sorted by path, include one with the path of a.
+func containsPath(assets []*Asset, a *Asset) bool {
 	_, ok := slices.BinarySearchFunc(assets, a, byPath)
 	return ok
 }
 
-// find returns the files that a request names. by is the place of the request.
-func (f *finder) find(img *image, r request, by diag.Label) *found {
-	if got := img.found[r]; got != nil {
+// find returns the files that r names, and caches the result in img. by is the source location of r.
+func (f *finder) find(img *image, r request, by diag.Label) *searchResult {
+	if got := img.results[r]; got != nil {
 		return got
 	}
 	name := path.Join(r.dir, r.value)
-	s := &search{finder: f, img: img, by: by}
-	s.found = &found{kind: r.kind, value: r.value, generated: img.isGenerated(name)}
-	s.start(r, name)
+	s := &search{finder: f, img: img, namedAt: by}
+	s.searchResult = &searchResult{kind: r.kind, value: r.value, generated: img.isGenerated(name)}
+	s.run(r, name)
 	s.sort()
 	s.missing = s.missing && !s.generated
 	if s.missing && !r.kind.isCopied() && len(s.problems) == 0 && !f.o.AllowMissing {
-		s.leaveOut(render.CodeUncounted, r.value, "it does not exist", "paths start at the directory of the image; "+
+		s.noteSkipped(render.CodeUncounted, r.value, "it does not exist", "paths start at the directory of the image; "+
 			"when a later step makes it, list it in `generated:` and in `extraDependencies`")
 	}
-	if f.o.ForBuild && r.kind != isBase {
+	if f.o.ForBuild && r.kind != inInputImage {
 		s.noteUntracked(r, name)
 	}
-	s.isListed = slices.ContainsFunc(s.counted, img.listed.has)
-	img.found[r] = s.found
-	return s.found
+	s.overlapsListed = slices.ContainsFunc(s.digestAssets, img.listed.has)
+	img.results[r] = s.searchResult
+	return s.searchResult
 }
 
-func (s *search) start(r request, name string) {
+// run performs the search for r. name is r.value joined to r.dir.
+func (s *search) run(r request, name string) {
 	switch {
 	case r.value == "":
 	case path.IsAbs(r.value):
 		if inside := relpath.Local(s.b.Dir, view.WithoutLinks(s.w.View(), r.value)); inside != "" && r.kind.isDeclared() {
-			s.b.Unlisted = append(s.b.Unlisted, PathStart{strings.TrimSuffix(inside, "."), s.img.of, s.by})
+			s.b.Unlisted = append(s.b.Unlisted, PathStart{strings.TrimSuffix(inside, "."), s.img.def, s.namedAt})
 		}
-		s.leaveOut(render.CodeUncounted, r.value, "the path is absolute",
+		s.noteSkipped(render.CodeUncounted, r.value, "the path is absolute",
 			"move it into the workspace and write a relative path, or build again yourself when it changes")
-	case r.kind == inRPMSources && s.img.isAround(name) && fs.ValidPath(name):
-		s.glob(name, ic.RPMPattern)
-	case s.img.isAround(name):
-		s.around(name, r.value)
+	case r.kind == inRPMSources && s.img.isWithin(name) && fs.ValidPath(name):
+		s.visitMatches(name, ic.RPMPattern)
+	case s.img.isWithin(name):
+		s.visitImageAncestor(name, r.value)
 	case !fs.ValidPath(name):
-		s.above(name, r.value) // for an item of `assets:`, list reports an error
-	case r.kind == isBase:
-		s.link(name, r.value)
+		s.visitOutsideRoot(name, r.value) // for an item of `assets:`, findListedAssets reports an error
+	case r.kind == inInputImage:
+		s.linkBaseImage(name, r.value)
 	case r.isPattern():
-		s.pattern(r, name)
+		s.visitPattern(r, name)
 	default:
 		s.visit(name, r.value)
 	}
 }
 
-// isAround reports whether a path is the directory of the image, or one around it.
-func (img *image) isAround(name string) bool {
+// isWithin reports whether the image is within name: name is the directory of the image or one of its ancestors.
+func (img *image) isWithin(name string) bool {
 	return strings.HasPrefix(img.dir+"/", name+"/") || strings.Trim(name, "./") == ""
 }
 
-// isGenerated reports whether a later step makes a file, or a directory around it.
+// isGenerated reports whether a later step generates name or one of its ancestor directories.
 func (img *image) isGenerated(name string) bool { return layout.Covers(img.generated, name) }
 
-func (s *search) pattern(r request, name string) {
+// visitPattern visits the matches of the glob in r, and the file with the literal path name if there is one. A glob
+// that would take too long to search is an error, except in a script, where it is skipped.
+func (s *search) visitPattern(r request, name string) {
 	if _, err := s.b.root.Lstat(name); err == nil {
 		s.visit(name, r.value)
 	}
 	if d := render.WidePattern(render.Arg{Value: r.value}); d == nil {
-		s.glob(r.dir, r.value)
-		if r.kind == inDependencies && len(s.named) == 0 { // files may come later, but a missing directory is a slip
+		s.visitMatches(r.dir, r.value)
+		if r.kind == inDependencies && len(s.named) == 0 { // files may come later, but a missing directory is a mistake
 			dir, _ := doublestar.SplitPattern(r.value)
 			_, err := s.b.root.Stat(path.Join(r.dir, dir))
 			s.missing = err != nil
 		}
-	} else if !r.kind.isOfScript() {
-		d.Labels = []diag.Label{s.by}
+	} else if !r.kind.isFromScript() {
+		d.Labels = []diag.Label{s.namedAt}
 		s.report.Add(*d)
 	}
 }
 
-// glob visits what a pattern matches.
-func (s *search) glob(dir, pattern string) {
+// visitMatches visits each path that pattern matches relative to dir, except for paths below a match that was already
+// visited, and for directories that contain the image.
+func (s *search) visitMatches(dir, pattern string) {
 	full := path.Join(render.EscapeGlob(dir), pattern)
-	if s.kind.isCopied() && s.copies() {
+	if s.kind.isCopied() && s.copiesAssets() {
 		s.b.Patterns = append(s.b.Patterns, full)
 	}
-	names, _ := doublestar.Glob(searchedFS{s.finder}, full, doublestar.WithNoFollow())
+	names, _ := doublestar.Glob(cachingFS{s.finder}, full, doublestar.WithNoFollow())
 	if len(names) == 0 {
-		s.await(path.Join(dir, pattern))
+		s.dependOnParentDir(path.Join(dir, pattern))
 	}
 	slices.Sort(names)
-	whole := map[string]bool{} // `**` matches a directory and what is in it
+	visited := map[string]bool{} // `**` matches a directory and what is in it
 	for _, name := range names {
-		up := path.Dir(name)
-		for up != "." && !whole[up] {
-			up = path.Dir(up)
+		ancestor := path.Dir(name)
+		for ancestor != "." && !visited[ancestor] {
+			ancestor = path.Dir(ancestor)
 		}
-		if before := len(s.named); up == "." && !s.img.isAround(name) {
+		if before := len(s.named); ancestor == "." && !s.img.isWithin(name) {
 			shown, _ := filepath.Rel(dir, name) // both are below one root
 			s.visit(name, shown)
-			whole[name] = len(s.named) > before
+			visited[name] = len(s.named) > before
 		}
 	}
 	s.missing = false

@@ -12,41 +12,43 @@ import (
 	"tailor/internal/relpath"
 )
 
-// trace is everything that one value of a config leads to. Base configs, scripts and `.repo` files name more files.
+// trace holds all files that one mention names, directly or through base configs, scripts and `.repo` files.
 type trace struct {
 	start    mention
 	followed bool
 
-	found    []*found
-	counted  []*found // without what only a generated file names
-	bases    []BaseConfig
-	packed   []reference
-	problems []diag.Diagnostic
+	results       []*searchResult
+	digestResults []*searchResult // omits files that only a generated file names
+	bases         []BaseConfig
+	imageRefs     []parentRef // the images of other cells that are named
+	problems      []diag.Diagnostic
 }
 
-// tracer makes a trace. It is passed by value: its fields describe the file in which the current value stands.
+// tracer fills in a trace. It is passed by value, because its fields describe the file that contains the current value.
 type tracer struct {
 	*finder
 	*trace
 
-	img       *image
-	seen      map[request]bool // the files that were searched for names
-	dir       string           // where paths start
-	inBase    bool             // the value stands in a base config
-	uncounted bool             // the file is generated, or only such a file names it
+	img        *image
+	seen       map[request]bool // the files and requests that were already followed
+	dir        string           // the directory that paths are relative to
+	inBase     bool             // the current value is in a base config
+	skipDigest bool             // the current file is generated, or only a generated file names it
 }
 
-// complete follows the value of a trace, unless that was done.
-func (f *finder) complete(img *image, t *trace) {
+// ensureTraced fills in t by following its mention, unless that was done before.
+func (f *finder) ensureTraced(img *image, t *trace) {
 	if !t.followed {
 		t.followed = true
 		tracer{finder: f, trace: t, img: img, seen: map[request]bool{}, dir: img.dir}.follow(t.start)
 	}
 }
 
+// follow adds the files that m names to the trace. If m names a base config, a script or a `.repo` file, it also adds
+// the files which that file names.
 func (t tracer) follow(m mention) {
-	if m.kind == inScript {
-		t.scriptPaths(m, t.dir, ic.ScriptPaths(m.value))
+	if m.kind == inMountedPath {
+		t.followScriptPaths(m, t.dir, ic.ScriptPaths(m.value))
 		return
 	}
 	got := t.add(m)
@@ -54,14 +56,14 @@ func (t tracer) follow(m mention) {
 		return
 	}
 	file := got.assets[0]
-	t.uncounted = t.uncounted || isLeftToBuild(got, file)
+	t.skipDigest = t.skipDigest || isOmittedGenerated(got, file)
 	switch {
 	case m.use == ic.BaseConfig:
-		t.baseConfig(m, file)
+		t.followBaseConfig(m, file)
 	case m.use == ic.ScriptFile:
-		t.script(m, file)
+		t.followScript(m, file)
 	case m.kind == inRPMSources && ic.IsRepoFile(file.Path):
-		text, _ := t.read(file.Path, maxScript) // hashFiles reports the error
+		text, _ := t.readPrefix(file.Path, maxScriptBytes) // hashFiles reports the error
 		t.dir = path.Dir(file.Path)
 		for _, m.value = range ic.RepoPaths(string(text)) {
 			t.add(m)
@@ -69,101 +71,105 @@ func (t tracer) follow(m mention) {
 	}
 }
 
-// isLeftToBuild reports whether a file does not count because it is generated. The files that it names do not count
-// either, so that a digest is the same before and after it is made. An ignored file is on both sides of a comparison.
-func isLeftToBuild(got *found, a *Asset) bool {
-	return !holds(got.counted, a) && (!a.ignored || a.Optional)
+// isOmittedGenerated reports whether got omits a from the digest because a is generated. The files that a names must be
+// omitted too, so that the digest is the same before and after a is generated. That does not apply to a file that git
+// merely ignores, which exists on both sides of a comparison.
+func isOmittedGenerated(got *searchResult, a *Asset) bool {
+	return !containsPath(got.digestAssets, a) && (!a.gitIgnored || a.Optional)
 }
 
-// add adds the files that a value names, and their problems.
-func (t tracer) add(m mention) *found {
-	var got *found
-	if t.packs(m) && m.kind == inDependencies {
-		return &found{}
+// add searches for the files that m names, adds them and their problems to the trace, and returns the result.
+func (t tracer) add(m mention) *searchResult {
+	var got *searchResult
+	if t.addImageRef(m) && m.kind == inDependencies {
+		return &searchResult{}
 	}
 	if m.use == ic.BaseConfig && !path.IsAbs(m.value) {
-		got = t.baseCell(path.Join(t.dir, m.value))
+		got = t.findRenderedBase(path.Join(t.dir, m.value))
 	}
 	if got == nil {
 		got = t.find(t.img, request{m.kind, t.dir, m.value}, m.label())
 	}
 	if len(got.assets)+len(got.untracked) > 0 {
-		t.found = append(t.found, got)
+		t.results = append(t.results, got)
 	}
-	if len(got.counted) > 0 && !t.uncounted {
-		t.counted = append(t.counted, got)
+	if len(got.digestAssets) > 0 && !t.skipDigest {
+		t.digestResults = append(t.digestResults, got)
 	}
-	if d := t.refusal(m, got); d != nil {
+	if d := t.checkUsable(m, got); d != nil {
 		t.problems = append(t.problems, *d)
 	} else {
-		t.problems = append(t.problems, t.warnings(got, m)...)
+		t.problems = append(t.problems, t.diagnose(got, m)...)
 	}
 	return got
 }
 
-// packs reports whether a value names the image of a cell. That file then counts as generated.
-func (t tracer) packs(m mention) bool {
+// addImageRef reports whether m names the image of a cell, and if so adds a reference to the trace. If the config packs
+// that image, its path is also marked as generated.
+func (t tracer) addImageRef(m mention) bool {
 	if !m.kind.isDeclared() || m.kind == inRPMSources {
 		return false
 	}
-	ref := reference{Parent: Parent{At: m.label()}, makers: t.makers.at(t.img, t.absolute(t.dir, m.value))}
-	if ref.makers == nil {
+	ref := parentRef{Parent: Parent{At: m.label()}, producers: t.producers.forPath(t.img, t.absPath(t.dir, m.value))}
+	if ref.producers == nil {
 		return false
 	}
 	if m.kind.isCopied() {
 		ref.Packed = relpath.Resolve(t.dir, m.value)
 		t.img.generated = append(t.img.generated, layout.EscapeGlob(ref.Packed))
 	}
-	t.packed = append(t.packed, ref)
+	t.imageRefs = append(t.imageRefs, ref)
 	return true
 }
 
-// once reports whether a request is new to the trace.
-func (t tracer) once(r request) bool {
+// firstVisit marks r as seen, and reports whether it was new to the trace.
+func (t tracer) firstVisit(r request) bool {
 	seen := t.seen[r]
 	t.seen[r] = true
 	return !seen
 }
 
-// maxScript is how many bytes of a script are searched for names.
-const maxScript = 4 << 20
+// maxScriptBytes is how many bytes of a script are searched for names.
+const maxScriptBytes = 4 << 20
 
-// script adds the files that a script names.
-func (t tracer) script(m mention, file *Asset) {
-	if !t.once(request{isRead, t.dir, file.Path}) {
+// followScript adds the files that a script names.
+func (t tracer) followScript(m mention, file *Asset) {
+	if !t.firstVisit(request{inFileField, t.dir, file.Path}) {
 		return
 	}
-	paths, known := t.scripts[file.Path]
-	if !known {
-		text, _ := t.read(file.Path, maxScript) // hashFiles reports the error
-		text, _, _ = bytes.Cut(text, []byte{0}) // a program, or an archive after a script
+	paths, cached := t.scriptCache[file.Path]
+	if !cached {
+		text, _ := t.readPrefix(file.Path, maxScriptBytes) // hashFiles reports the error
+		text, _, _ = bytes.Cut(text, []byte{0})            // skip binary data: a program, or an archive appended to a script
 		paths = ic.ScriptPaths(string(text))
-		t.scripts[file.Path] = paths
+		t.scriptCache[file.Path] = paths
 	}
-	t.scriptPaths(m, path.Dir(file.Path), paths)
+	t.followScriptPaths(m, path.Dir(file.Path), paths)
 }
 
-// scriptPaths adds the words of a script that name files. own is the directory of the script.
-func (t tracer) scriptPaths(m mention, own string, paths []ic.ScriptPath) {
+// followScriptPaths adds the files that paths name. They come from a script in scriptDir.
+func (t tracer) followScriptPaths(m mention, scriptDir string, paths []ic.ScriptPath) {
 	m.use = ic.ScriptText
 	for _, p := range paths {
-		dir := own
-		if m.kind = nearScript; p.Mounted {
-			dir, m.kind = t.dir, inScript
+		dir := scriptDir
+		if m.kind = inScriptWord; p.Mounted {
+			dir, m.kind = t.dir, inMountedPath
 		}
-		t.noteStart(m, dir, p)
+		t.notePathStart(m, dir, p)
 		if p.Computed {
 			continue
 		}
 		// A sourced script uses the variables of its caller, which is often further up.
-		for !t.scriptPath(m, path.Join(dir, p.Path), p.FileOnly) && dir != t.dir && dir != "." {
+		for !t.followScriptPath(m, path.Join(dir, p.Path), p.FileOnly) && dir != t.dir && dir != "." {
 			dir = path.Dir(dir)
 		}
 	}
 }
 
-// noteStart notes the paths that a script may go on to compute from a word. dir is where that starts.
-func (t tracer) noteStart(m mention, dir string, p ic.ScriptPath) {
+// notePathStart records p as a prefix of paths that the script may compute: in Bundle.Unlisted if that is certain, and
+// otherwise, with [Options.ByStamp], in Bundle.Guessed. p is recorded relative to both dir and the directory of the
+// config.
+func (t tracer) notePathStart(m mention, dir string, p ic.ScriptPath) {
 	starts := &t.b.Guessed
 	switch {
 	case p.Computed && !p.Guessed:
@@ -174,31 +180,32 @@ func (t tracer) noteStart(m mention, dir string, p ic.ScriptPath) {
 		p.Path += "/"
 	}
 	for _, from := range []string{dir, t.dir} {
-		*starts = append(*starts, PathStart{from + "/" + p.Path, t.img.of, m.label()})
+		*starts = append(*starts, PathStart{from + "/" + p.Path, t.img.def, m.label()})
 	}
 }
 
-// scriptPath adds what a path or pattern of a script names, and reports whether there is anything.
-func (t tracer) scriptPath(m mention, name string, fileOnly bool) bool {
-	if m.value, _ = filepath.Rel(t.dir, name); !filepath.IsLocal(m.value) || m.value == "." && m.kind != inScript {
+// followScriptPath adds the files at name, a path or glob from a script, and follows those that may be scripts too. It
+// reports whether it found any. With fileOnly, name must be an existing file.
+func (t tracer) followScriptPath(m mention, name string, fileOnly bool) bool {
+	if m.value, _ = filepath.Rel(t.dir, name); !filepath.IsLocal(m.value) || m.value == "." && m.kind != inMountedPath {
 		return false // a script sees only the directory of its config
 	}
 	if fileOnly {
-		if info, err := (searchedFS{t.finder}).Stat(name); err != nil || info.IsDir() {
-			t.await(name)
+		if info, err := (cachingFS{t.finder}).Stat(name); err != nil || info.IsDir() {
+			t.dependOnParentDir(name)
 			return false
 		}
 	}
 	r := request{m.kind, t.dir, m.value}
-	if !t.once(r) {
-		return len(t.img.found[r].assets) > 0
+	if !t.firstVisit(r) {
+		return len(t.img.results[r].assets) > 0
 	}
 	got := t.add(m)
 	for _, a := range got.assets {
 		if a.Mode.IsRegular() && (a.Path == name && path.Ext(name) == "" || isScript(a)) {
-			below := t
-			below.uncounted = t.uncounted || isLeftToBuild(got, a)
-			below.script(m, a)
+			nested := t
+			nested.skipDigest = t.skipDigest || isOmittedGenerated(got, a)
+			nested.followScript(m, a)
 		}
 	}
 	return len(got.assets) > 0

@@ -1,4 +1,4 @@
 package bundle
 
-// FileStamp is the key of a [FileSet]: a file's size and modification time.
+// FileStamp is the key of a [FileSet]: the identity of a file and, for a file on disk, its size and modification time.
 type FileStamp = fileStamp

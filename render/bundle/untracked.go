@@ -14,20 +14,20 @@ import (
 	"tailor/render"
 )
 
-// Untracked is a file or directory that Image Customizer reads for a config, and that can change while the digest
-// stays: it is generated, or outside of the bundle.
+// Untracked is a file or directory that Image Customizer reads for a config, but that can change without changing the
+// digest, because it is generated or outside the bundle.
 type Untracked struct {
-	// Path starts at the root of the bundle, or is absolute.
+	// Path is relative to the root of the bundle, or absolute.
 	Path string
 	// Generated is true if a later step makes it, and Copied if the config reads it in the output directory.
 	Generated, Copied bool
 	// Optional is true for the directory of a glob, which may match nothing.
 	Optional bool
-	// Glob, if set, says which names in the directory are meant. It needs no quotes in a shell.
+	// Glob, if set, selects names in the directory Path. It needs no quoting in a shell.
 	Glob string
 }
 
-// Untracked returns these files of the config, sorted by path, if its bundle is for a build.
+// Untracked returns the untracked files of the config, sorted by path. It is empty without [Options.ForBuild].
 func (c *Config) Untracked() []Untracked {
 	if c.inputs == nil {
 		return nil
@@ -35,24 +35,24 @@ func (c *Config) Untracked() []Untracked {
 	return c.inputs.untracked
 }
 
-// noteUntracked notes what a request names and the digest leaves out. name is its path in the bundle.
+// noteUntracked records the files that r names but that the digest omits. name is the bundle path of r.
 func (s *search) noteUntracked(r request, name string) {
 	for _, p := range s.problems {
 		if r.kind.isDeclared() && (p.code == render.CodeAssetOutside || path.IsAbs(p.shown)) {
 			s.untracked = append(s.untracked, Untracked{Path: relpath.Resolve(r.dir, p.shown)})
 		}
 	}
-	if !path.IsAbs(r.value) && !s.img.isAround(name) {
-		s.noteExpected(r, name)
+	if !path.IsAbs(r.value) && !s.img.isWithin(name) {
+		s.noteGeneratedFiles(r, name)
 	}
 }
 
-// noteExpected notes the generated files that a request names, whether or not they exist yet.
-func (s *search) noteExpected(r request, name string) {
+// noteGeneratedFiles notes the generated files that a request names, whether or not they exist yet.
+func (s *search) noteGeneratedFiles(r request, name string) {
 	switch {
 	case s.generated && !r.isPattern():
 		isInside := func(glob string) bool { return strings.HasPrefix(glob, layout.EscapeGlob(name)+"/") }
-		s.noteGenerated(name, "", slices.ContainsFunc(s.img.generated, isInside))
+		s.addGenerated(name, "", slices.ContainsFunc(s.img.generated, isInside))
 		return
 	case s.generated && r.kind.isCopied():
 		s.noteGlob(r, path.Join(layout.EscapeGlob(r.dir), r.value))
@@ -65,45 +65,47 @@ func (s *search) noteExpected(r request, name string) {
 	}
 	for _, a := range s.assets {
 		if a.Optional {
-			s.noteGenerated(a.Path, "", false)
+			s.addGenerated(a.Path, "", false)
 		}
 	}
 }
 
-// mayMatch reports whether the directory or the pattern that a request names will have files of an entry of
+// mayMatch reports whether name, the directory or glob of r, may include files that match glob, an entry of
 // `generated:`.
 func (r request) mayMatch(name, glob string) bool {
 	dir, rest := doublestar.SplitPattern(glob)
 	if rest == layout.EscapeGlob(rest) {
 		return layout.Covers([]string{name}, path.Join(dir, rest))
 	}
-	own, _ := doublestar.SplitPattern(name)
-	return layout.Covers([]string{name}, dir) || r.isPattern() && (own == dir || layout.Covers([]string{name}, glob))
+	requestDir, _ := doublestar.SplitPattern(name)
+	return layout.Covers([]string{name}, dir) || r.isPattern() && (requestDir == dir || layout.Covers([]string{name}, glob))
 }
 
-func (s *search) noteGenerated(name, glob string, optional bool) {
+// addGenerated records name as a generated [Untracked] path, with the given Glob and Optional.
+func (s *search) addGenerated(name, glob string, optional bool) {
 	s.untracked = append(s.untracked, Untracked{
 		Path: name, Generated: true, Copied: s.kind.isCopied() && fs.ValidPath(name), Optional: optional, Glob: glob,
 	})
 }
 
-// noteGlob notes the files that a glob will match. If a shell cannot match them, it notes the whole directory in which
-// the glob starts, unless that has the sources of the image.
+// noteGlob records the generated files that glob will match. If a shell cannot match them, it records the whole base
+// directory of the glob instead, unless that contains the image.
 func (s *search) noteGlob(r request, glob string) {
 	switch dir, rest := doublestar.SplitPattern(glob); {
 	case rest == layout.EscapeGlob(rest):
-		s.noteGenerated(path.Join(dir, rest), "", false)
+		s.addGenerated(path.Join(dir, rest), "", false)
 	case isShellGlob(rest) && s.kind.isCopied() && fs.ValidPath(dir):
-		s.noteGenerated(dir, rest, true)
-	case !s.img.isAround(dir):
-		s.noteGenerated(dir, "", true)
+		s.addGenerated(dir, rest, true)
+	case !s.img.isWithin(dir):
+		s.addGenerated(dir, "", true)
 	case s.kind.isCopied() && !slices.ContainsFunc(s.assets, func(a *Asset) bool { return a.Optional }):
-		s.remark(render.CodeLateFiles, r.value, "matches no generated file yet, and a build will not look for later ones",
+		s.noteBadCopy(render.CodeLateFiles, r.value, "matches no generated file yet, and a build will not look for later ones",
 			"generate them into a directory of their own, or before `tailor render`")
 	}
 }
 
-// isShellGlob reports whether a shell reads a glob for names in the same way. There, `.*` would match `..`.
+// isShellGlob reports whether an unquoted glob for file names means the same to a shell. A leading dot is refused,
+// because in a shell `.*` would match `..`.
 func isShellGlob(glob string) bool {
 	isSpecial := func(r rune) bool {
 		return !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune("_.+-*?[]", r)

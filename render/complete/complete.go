@@ -115,7 +115,7 @@ func slugs(w *render.Workspace, line render.Selection, images []*render.Image, c
 		}
 	}
 	if len(a.Candidates) > 500 {
-		return shell.Answer{Candidates: shell.Plain(nextParts(a.Candidates)), Open: true}
+		return shell.Answer{Candidates: shell.ToCandidates(nextParts(a.Candidates)), Open: true}
 	}
 	return a
 }

@@ -76,7 +76,7 @@ func (d *document) takenAway(other *document, steps yamltree.Path) []*yamltree.N
 		case steps[last].Index >= 0:
 			if removers := d.removersAt(steps[:last]); len(removers) > 0 {
 				if there := other.Cell.History("config", steps); len(there) > 0 {
-					out = append(out, removers[items.Data(there[len(there)-1].After)]...)
+					out = append(out, removers[items.DataKey(there[len(there)-1].After)]...)
 				}
 			}
 		case d.Config.At(steps) == nil:
@@ -95,7 +95,7 @@ func (d *document) removersAt(list yamltree.Path) map[string][]*yamltree.Node {
 		found := map[string][]*yamltree.Node{}
 		for _, e := range d.Cell.History("config", list) {
 			for i, by := range e.Removers() {
-				data := items.Data(e.Gone[i])
+				data := items.DataKey(e.Gone[i])
 				found[data] = append(found[data], by)
 			}
 		}

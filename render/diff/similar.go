@@ -94,7 +94,7 @@ func pairSimilar(old, now []Cell, oldOf map[string]Cell) {
 	slices.SortStableFunc(pairs, func(a, b pair) int { return cmp.Compare(b.similarity, a.similarity) })
 	taken := make([]bool, len(old))
 	for _, p := range pairs {
-		if slug := now[p.now].Output.Slug; p.similarity >= items.Renamed && !taken[p.old] && oldOf[slug].Cell == nil {
+		if slug := now[p.now].Output.Slug; p.similarity >= items.RenameThreshold && !taken[p.old] && oldOf[slug].Cell == nil {
 			oldOf[slug], taken[p.old] = old[p.old], true
 		}
 	}

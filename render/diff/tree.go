@@ -59,10 +59,10 @@ func (c *comparer) lists(was, here yamltree.Path, old, now *yamltree.Node) {
 	matches := items.Pair(before, after)
 	stays := make(map[string]bool, len(after))
 	for _, item := range after {
-		stays[items.Data(item)] = true
+		stays[items.DataKey(item)] = true
 	}
 	if slices.ContainsFunc(matches, func(m items.Match) bool {
-		return m.Moved || m.New < 0 && stays[items.Data(before[m.Old])]
+		return m.Moved || m.New < 0 && stays[items.DataKey(before[m.Old])]
 	}) {
 		c.edits = append(c.edits, edit{path: here, old: old, now: now, was: was, here: here, matches: matches})
 		return
@@ -86,5 +86,5 @@ func (c *comparer) withNewSlug(tree *yamltree.Node) *yamltree.Node {
 	if c.oldSlug == c.slug {
 		return tree
 	}
-	return yamledit.Respell(tree, func(text string) string { return strings.ReplaceAll(text, c.oldSlug, c.slug) })
+	return yamledit.RewriteScalars(tree, func(text string) string { return strings.ReplaceAll(text, c.oldSlug, c.slug) })
 }

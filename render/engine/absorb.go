@@ -178,11 +178,11 @@ func (r *run) writeSources(o AbsorbOptions, result *absorb.Result) error {
 	}
 	for _, c := range r.sources.Changes() {
 		file := r.sources.Absolute(c.Path)
-		if !o.DryRun && (o.Force || r.review.InGit()) && r.review.Loses(file, c.Before, c.After) {
+		if !o.DryRun && (o.Force || r.review.InGit()) && r.review.LosesUncommitted(file, c.Before, c.After) {
 			if err := output.KeepCopy(r.want.Dir, file); err != nil {
 				return err
 			}
-			text.WriteString(exported.CopyRemark(r.want.Dir, r.sources.Shown(c.Path), c.Before) + "\n")
+			text.WriteString(exported.BackupRemark(r.want.Dir, r.sources.Shown(c.Path), c.Before) + "\n")
 		}
 	}
 	return r.commit(o.DryRun, text.String())
@@ -197,7 +197,7 @@ func (r *run) writeConfigs(o AbsorbOptions, c absorb.Choice) error {
 		if err := runSteps(r.compareForWriting, r.applyChanges); err != nil {
 			return err
 		}
-		r.review.Remember(r.want, r.changes, c.Examined)
+		r.review.UpdateRecord(r.want, r.changes, c.Examined)
 	}
 	if remarks := r.review.Remarks(o.DryRun); len(remarks) > 0 {
 		r.summary.Text += "\nfrom the sources:\n" + strings.Join(remarks, "\n") + "\n"

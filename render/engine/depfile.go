@@ -33,7 +33,7 @@ func (r *run) writeDepfile() error {
 		return nil
 	}
 	written := []string{
-		relpath.FromHere(r.want.Dir), relpath.FromHere(filepath.Dir(stamp)), relpath.FromHere(filepath.Dir(depfile)),
+		relpath.FromCwd(r.want.Dir), relpath.FromCwd(filepath.Dir(stamp)), relpath.FromCwd(filepath.Dir(depfile)),
 	}
 	prerequisites := r.prerequisites(written)
 	if depfile != "" {
@@ -51,9 +51,10 @@ func (r *run) writeDepfile() error {
 }
 
 // prerequisites returns all files that were read and all directories that were searched, sorted. It leaves out those
-// that each run changes: the output directory, which is written[0], and the others in written unless they have an image.
+// that each run changes: the output directory, which is written[0], and the others in written unless they have an
+// image.
 func (r *run) prerequisites(written []string) []string {
-	in := inputsOf(r.workspace, r.bundle, relpath.FromHere)
+	in := inputsOf(r.workspace, r.bundle, relpath.FromCwd)
 	dirs := slices.DeleteFunc(in.emptyDirs, func(dir string) bool { return slices.Contains(written, dir) })
 	dirs = slices.DeleteFunc(slices.Concat(dirs, in.sourceDirs, in.assetDirs), func(dir string) bool {
 		return !r.bundle.Overlaps && relpath.IsWithin(dir, written[0])

@@ -118,13 +118,13 @@ func (r *run) reportDrifts() error {
 	}
 	for _, d := range result.Drifts {
 		if d.State == output.NoCell && d.Question == "" {
-			r.report.Add(review.NoCell(d.Path))
+			r.report.Add(review.NoCellWarning(d.Path))
 		}
 	}
 	if err := diffs.Flush(); err != nil {
 		return err
 	}
-	for _, file := range review.Broken() {
+	for _, file := range review.FilesWithMergeConflict() {
 		r.Notify("note: " + file + " has a merge conflict that is not resolved")
 	}
 	return nil
@@ -138,7 +138,7 @@ func (r *run) recordExport() error {
 		r.Notify(remark)
 	}
 	if wrote {
-		r.review.Remember(r.want, r.changes, nil)
+		r.review.UpdateRecord(r.want, r.changes, nil)
 	}
 	return nil
 }
@@ -159,7 +159,7 @@ func (r *run) noteEdits(w *render.Workspace, n int, config func(int) *bundle.Con
 		for i := 0; i < n && yield(config(i)); i++ {
 		}
 	}
-	if note := exported.Unabsorbed(r.ctx, w, exportOptions(w, ""), configs); note != "" {
+	if note := exported.UnabsorbedNote(r.ctx, w, exportOptions(w, ""), configs); note != "" {
 		r.Notify(note)
 	}
 }

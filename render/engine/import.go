@@ -48,7 +48,7 @@ func (r *run) importConfigs(o ImportOptions) error {
 	}
 	cwd, _ := os.Getwd()
 	place := adopt.Root(o.Paths)
-	r.printer.Prefix, r.printer.Dir = relpath.FromHere(place.Dir), relpath.Local(place.Dir, cwd)
+	r.printer.Prefix, r.printer.Dir = relpath.FromCwd(place.Dir), relpath.Local(place.Dir, cwd)
 	if err := r.beginEditAt(place, o.DryRun); err != nil {
 		return err
 	}
@@ -106,7 +106,7 @@ func (r *run) recordImport(im *adopt.Import) error {
 	for _, c := range b.Configs {
 		all[c.Path] = true
 	}
-	r.review.Remember(r.want, r.changes, all)
+	r.review.UpdateRecord(r.want, r.changes, all)
 	return nil
 }
 

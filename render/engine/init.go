@@ -104,7 +104,7 @@ func (r *run) checkEnclosingWorkspace(dir string, lone bool) {
 			"move the image and its fragments into a directory, or choose another one")
 		return
 	}
-	marker := shownPath(relpath.FromHere(filepath.Join(place.Dir, place.Marker)))
+	marker := shownPath(relpath.FromCwd(filepath.Join(place.Dir, place.Marker)))
 	r.usageError(r.Origin, "this directory is already in the workspace of `"+marker+"`",
 		"add an image to it with `tailor add image NAME`, or choose another directory")
 }

@@ -19,8 +19,8 @@ func inputsOf(w *render.Workspace, b *bundle.Bundle, prefix func(root string) st
 	workspace, root := prefix(w.Dir()), prefix(b.Dir)
 	files, searched, empty := w.Inputs()
 	return inputs{
-		files:      append(relpath.Below(workspace, files), relpath.Below(root, b.Files)...),
-		sourceDirs: relpath.Below(workspace, searched), emptyDirs: relpath.Below(workspace, empty),
-		assetDirs: relpath.Below(root, b.Dirs),
+		files:      append(relpath.JoinAll(workspace, files), relpath.JoinAll(root, b.Files)...),
+		sourceDirs: relpath.JoinAll(workspace, searched), emptyDirs: relpath.JoinAll(workspace, empty),
+		assetDirs: relpath.JoinAll(root, b.Dirs),
 	}
 }

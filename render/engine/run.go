@@ -68,7 +68,7 @@ func newRun(ctx context.Context, o Options) *run {
 		o.Notify = func(string) {}
 	}
 	return &run{
-		Options: o, ctx: work.Watch(ctx, o.Progress), report: diag.Report{Strict: o.Strict},
+		Options: o, ctx: work.WithProgress(ctx, o.Progress), report: diag.Report{Strict: o.Strict},
 		start: time.Now().Add(-10 * time.Millisecond),
 	}
 }

@@ -186,7 +186,7 @@ func watchFault(dir string, err error) error {
 	if at, ok := errors.AsType[*fs.PathError](err); ok {
 		dir = at.Path
 	}
-	dir = shownPath(relpath.FromHere(dir))
+	dir = shownPath(relpath.FromCwd(dir))
 	why, help := diag.Cause(err), "make the directory readable, or run without `--watch`"
 	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EMFILE) {
 		why = "the limit of the system is reached"

@@ -20,7 +20,7 @@ import (
 type Line struct {
 	yamltree.Line
 
-	// Text is without its line break.
+	// Text is the line without its line break.
 	Text string
 	// Span is where the value on the line was written. For a map or a list it is the key, for a value that several
 	// files set the first of them, and for an interpolated value the template. It is zero for the `{}` of an empty
@@ -43,7 +43,7 @@ func Blame(config *yamltree.Node) []Line {
 		case len(l.Steps) == 0:
 		case l.Part > 0:
 			if l.Part == 1 {
-				block = blockLines(n)
+				block = blockLineSpans(n)
 			}
 			out[i].Span = block[min(l.Part, len(block))-1]
 		case n.Kind != yamltree.Scalar && n.Size() > 1 && l.Key != nil:
@@ -55,9 +55,9 @@ func Blame(config *yamltree.Node) []Line {
 	return out
 }
 
-// blockLines returns where each line of a block text comes from. It returns only the whole block if a name in it
-// stands for several lines.
-func blockLines(n *yamltree.Node) []source.Span {
+// blockLineSpans returns the source span of each line of the block scalar n. If the lines of the value do not
+// correspond to those of the source, as when a `${name}` expands to several lines, it returns only n.Span.
+func blockLineSpans(n *yamltree.Node) []source.Span {
 	lines := strings.SplitAfter(strings.TrimSuffix(n.Span.Text(), "\n"), "\n")
 	if n.Style == yamltree.Whole {
 		lines = slices.Insert(lines, 0, "") // it has no header
@@ -75,31 +75,35 @@ func blockLines(n *yamltree.Node) []source.Span {
 	return out[1:]
 }
 
-// Cites returns the places of the scalars that a value is made from: own has those of the value itself, and params
-// those of each param in it, also inside other params.
+// Cites returns where the scalar at steps was written. own has the places that set the value itself. params has one
+// list of places for each param in the value, including params inside other params. Both are nil if there is no scalar
+// at steps.
 func Cites(r render.Rendering, steps yamltree.Path) (own []source.Span, params [][]source.Span) {
-	value, events := r.Config.At(steps), r.Cell.History(root, steps)
+	value, events := r.Config.At(steps), r.Cell.History(configSection, steps)
 	if value == nil || value.Kind != yamltree.Scalar || len(events) == 0 {
 		return nil, nil
 	}
-	return agreeing(events), citesOf(r.Cell, r.Names().Uses(events[len(events)-1].After))
+	return effectiveSpans(events), paramSpans(r.Cell, r.Names().Uses(events[len(events)-1].After))
 }
 
-func citesOf(c *render.Cell, uses []directives.Use) [][]source.Span {
+// paramSpans returns one list for each param in uses, and in their values recursively, with the spans that set that
+// param.
+func paramSpans(c *render.Cell, uses []directives.Use) [][]source.Span {
 	var out [][]source.Span
 	for _, u := range uses {
 		if u.Kind == directives.PartParam {
-			out = append(append(out, []source.Span{u.Param.Span}), citesOf(c, u.Uses)...)
+			out = append(append(out, []source.Span{u.Param.Span}), paramSpans(c, u.Uses)...)
 		} else if u.Param != nil {
-			out = append(out, agreeing(c.History("params", yamltree.Path{}.Key(u.Name))))
-			out = append(out, citesOf(c, u.Uses)...)
+			out = append(out, effectiveSpans(c.History("params", yamltree.Path{}.Key(u.Name))))
+			out = append(out, paramSpans(c, u.Uses)...)
 		}
 	}
 	return out
 }
 
-// agreeing returns the places of the contributions that make a value, the last one first.
-func agreeing(events []directives.Event) []source.Span {
+// effectiveSpans returns the spans of the contributions that are part of the final value, the last one first. It skips
+// directives on enclosing maps.
+func effectiveSpans(events []directives.Event) []source.Span {
 	var out []source.Span
 	for _, e := range slices.Backward(events) {
 		if e.Holds && e.Above == "" {
@@ -109,7 +113,7 @@ func agreeing(events []directives.Event) []source.Span {
 	return out
 }
 
-// Params returns the places of the params in the value on a line.
+// Params returns the places that set the params which the value on l uses.
 func (l Line) Params(r render.Rendering) []source.Span {
 	if !template.Is(l.Node.Span.Text()) {
 		return nil
@@ -118,14 +122,15 @@ func (l Line) Params(r render.Rendering) []source.Span {
 	return slices.Concat(params...)
 }
 
-// blame is the JSON for a config.
-type blame struct {
-	Cell   string  `json:"cell"`
-	Values []value `json:"values"`
+// blameJSON is the output of [Printer.Blame] for one config.
+type blameJSON struct {
+	Cell   string      `json:"cell"`
+	Values []valueJSON `json:"values"`
 }
 
-// value is the JSON for a scalar, an empty map or an empty list.
-type value struct {
+// valueJSON describes a scalar, an empty map or an empty list in a blameJSON. Displaced has the values that it
+// overrode.
+type valueJSON struct {
 	place
 
 	Path      string          `json:"path"`
@@ -141,57 +146,59 @@ func (p Printer) Blame(w io.Writer, renderings []render.Rendering) error {
 	if !p.JSON {
 		return printAll(p, w, renderings, func(r render.Rendering) string {
 			if len(renderings) == 1 {
-				return p.blame(r)
+				return p.blameText(r)
 			}
-			return "# " + r.Output.Slug + "\n" + p.blame(r)
+			return "# " + r.Output.Slug + "\n" + p.blameText(r)
 		})
 	}
-	out := make([]blame, len(renderings))
+	out := make([]blameJSON, len(renderings))
 	for i, r := range renderings {
-		out[i] = blame{r.Output.Slug, []value{}}
+		out[i] = blameJSON{r.Output.Slug, []valueJSON{}}
 		for _, l := range Blame(r.Config) {
 			if l.Part == 0 && len(l.Steps) > 0 && (l.Node.Kind == yamltree.Scalar || l.Node.Size() == 1) {
-				out[i].Values = append(out[i].Values, p.value(r, l))
+				out[i].Values = append(out[i].Values, p.blameValue(r, l))
 			}
 		}
 	}
 	return jsonout.Print(w, out)
 }
 
-func (p Printer) value(r render.Rendering, l Line) value {
+// blameValue returns the JSON entry for the value on line l of r.
+func (p Printer) blameValue(r render.Rendering, l Line) valueJSON {
 	own, params := Cites(r, l.Steps)
-	v := value{
-		p.place(l.Node.Span), l.Path(), yamltree.AppendJSON(nil, l.Node), r.Cell.Reason(l.Node),
-		p.places(slices.Concat(own, slices.Concat(params...))), []item{},
+	v := valueJSON{
+		p.placeOf(l.Node.Span), l.Path(), yamltree.AppendJSON(nil, l.Node), r.Cell.Reason(l.Node),
+		p.placesOf(slices.Concat(own, slices.Concat(params...))), []item{},
 	}
-	for _, e := range r.Cell.History(root, l.Steps) {
+	for _, e := range r.Cell.History(configSection, l.Steps) {
 		if e.Before != nil && !e.Outranked && !yamltree.Equal(e.Before, e.After) {
-			v.Displaced = append(v.Displaced, p.item(r.Cell, e.Before))
+			v.Displaced = append(v.Displaced, p.itemOf(r.Cell, e.Before))
 		}
 	}
 	return v
 }
 
-func (p Printer) blame(r render.Rendering) string {
+// blameText returns the config of r with the place of each line before it, and the places of its params after it.
+func (p Printer) blameText(r render.Rendering) string {
 	lines := Blame(r.Config)
 	rows := make([][]string, len(lines))
 	for i, l := range lines {
 		rows[i] = []string{"", l.Text}
 		if !l.Span.IsZero() {
-			rows[i][0] = p.place(l.Span).String()
+			rows[i][0] = p.placeOf(l.Span).String()
 		}
 		if l.Part > 0 {
 			continue
 		}
 		if with := l.Params(r); len(with) > 0 {
 			rows[i][1] += "  # with "
-			for k, at := range p.places(with) {
+			for k, at := range p.placesOf(with) {
 				rows[i][1] += strings.Repeat(", ", min(k, 1)) + at.String()
 			}
 		}
 	}
 	out := diag.Columns(rows, " | ")
-	colors := map[*source.File]int{} // one for each file, until none is left
+	colors := map[*source.File]int{} // one for each file; they repeat when the palette runs out
 	for i, line := range out {
 		if at := rows[i][0]; p.Color && at != "" {
 			file := lines[i].Span.File
@@ -204,31 +211,33 @@ func (p Printer) blame(r render.Rendering) string {
 	return strings.Join(out, "\n") + "\n"
 }
 
-// palette has the colors of a terminal.
+// palette has the ANSI color codes that tell the files of a blame apart.
 var palette = []int{36, 33, 35, 32, 34, 31, 96, 93, 95, 92, 94, 91}
 
-// Near returns the help about a path that no config has.
+// Near returns the help for a path that none of the configs has: a similar path that exists, or else a pointer to
+// `--blame`.
 func Near(renderings []render.Rendering, steps yamltree.Path) string {
 	for _, r := range renderings {
-		if near := near(r.Config, steps); near != nil {
+		if near := similarPath(r.Config, steps); near != nil {
 			return "did you mean `" + near.String() + "`?"
 		}
 	}
 	return "`tailor explain --blame` prints a config with the place of every line"
 }
 
-// near returns a path with the missing key spelled right, else the first path with the same last key.
-func near(config *yamltree.Node, steps yamltree.Path) yamltree.Path {
+// similarPath returns steps with its misspelled key corrected, or else the first path in config that ends in the same
+// key, or nil.
+func similarPath(config *yamltree.Node, steps yamltree.Path) yamltree.Path {
 	for i, s := range steps {
 		key := diag.Nearest(s.Key, config.At(steps[:i]).Keys())
 		if key == "" || key == s.Key {
 			continue
 		}
-		right := slices.Concat(steps[:i].Key(key), steps[i+1:])
-		if config.At(right) == nil {
-			return right[:i+1]
+		corrected := slices.Concat(steps[:i].Key(key), steps[i+1:])
+		if config.At(corrected) == nil {
+			return corrected[:i+1]
 		}
-		return right
+		return corrected
 	}
 	for _, l := range yamltree.Lines(config) {
 		last := l.Steps[max(0, len(l.Steps)-1):]

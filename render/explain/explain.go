@@ -22,7 +22,7 @@ import (
 
 // Printer prints explanations.
 type Printer struct {
-	// Parents are the cells that each slug is made from. The map may be nil.
+	// Parents maps each slug to the cells whose images it is built from. It may be nil.
 	Parents map[string][]bundle.Parent
 	// Path returns the path to print for a file.
 	Path func(*source.File) string
@@ -32,7 +32,7 @@ type Printer struct {
 	JSON bool
 }
 
-// place is a place as JSON.
+// place is a position in a source file, as it is printed in text and JSON.
 type place struct {
 	File   string `json:"file"`
 	Line   int    `json:"line"`
@@ -46,35 +46,36 @@ func (p place) String() string {
 	return fmt.Sprintf("%s:%d:%d", p.File, p.Line, p.Column)
 }
 
-func (p Printer) place(s source.Span) place {
+func (p Printer) placeOf(s source.Span) place {
 	line, col := s.Position()
 	return place{p.Path(s.File), line, col}
 }
 
-func (p Printer) places(spans []source.Span) []place {
+func (p Printer) placesOf(spans []source.Span) []place {
 	out := make([]place, len(spans))
 	for i, s := range spans {
-		out[i] = p.place(s)
+		out[i] = p.placeOf(s)
 	}
 	return out
 }
 
-// root is the section that is explained. All printed paths start with it.
-const root = "config"
+// configSection is the only section that is explained. All printed paths start with it.
+const configSection = "config"
 
-// pathOf returns the text of a path below `config`.
+// pathOf formats steps as a path that starts with `config`, such as `config.os.hostname`.
 func pathOf(steps yamltree.Path) string {
-	return append(yamltree.Path{}.Key(root), steps...).String()
+	return append(yamltree.Path{}.Key(configSection), steps...).String()
 }
 
-// printAll writes a block of text for each of the things, separated by empty lines, or all of them as JSON.
-func printAll[T any](p Printer, w io.Writer, things []T, block func(T) string) error {
+// printAll writes format(entry) for each of entries, separated by empty lines. If p.JSON is set, it writes entries as
+// JSON instead.
+func printAll[T any](p Printer, w io.Writer, entries []T, format func(T) string) error {
 	if p.JSON {
-		return jsonout.Print(w, things)
+		return jsonout.Print(w, entries)
 	}
-	blocks := make([]string, len(things))
-	for i, thing := range things {
-		blocks[i] = block(thing)
+	blocks := make([]string, len(entries))
+	for i, entry := range entries {
+		blocks[i] = format(entry)
 	}
 	_, err := io.WriteString(w, strings.Join(blocks, "\n"))
 	return err

@@ -13,8 +13,8 @@ import (
 	"tailor/render"
 )
 
-// order is the merge order of a cell.
-type order struct {
+// mergeOrder lists the layers of a cell in the order in which they are merged, and the cell's parents.
+type mergeOrder struct {
 	Image   string      `json:"image"`
 	Slugs   []string    `json:"slugs"`
 	Axes    matrix.Cell `json:"axes"`
@@ -24,6 +24,7 @@ type order struct {
 	Set []string `json:"set,omitempty"`
 }
 
+// parent is a cell whose image the explained cell is built from. Site is the value that names it.
 type parent struct {
 	Slug string `json:"slug"`
 	// Role is `base` or `packed`.
@@ -31,35 +32,37 @@ type parent struct {
 	Site place  `json:"site"`
 }
 
+// layer is the base or a fragment in a mergeOrder. Reason says why it applies to the cell.
 type layer struct {
 	Path     string    `json:"path"`
 	Reason   string    `json:"reason"`
 	Includes []include `json:"includes"`
 }
 
+// include is a file that a layer or another included file pulls in. Site is the place of the directive.
 type include struct {
 	Path     string    `json:"path"`
 	Site     place     `json:"site"`
 	Includes []include `json:"includes"`
 
-	directive string
+	directive string // such as `$include`
 }
 
 // Order prints the merge order of each cell. A cell with several outputs has one entry with all slugs.
 func (p Printer) Order(w io.Writer, cells []*render.Cell) error {
-	return printAll(p, w, p.orders(cells), order.text)
+	return printAll(p, w, p.mergeOrders(cells), mergeOrder.text)
 }
 
 // Mermaid prints the merge order of each cell as a Mermaid chart in Markdown.
 func (p Printer) Mermaid(w io.Writer, cells []*render.Cell) error {
-	return printAll(p, w, p.orders(cells), order.chart)
+	return printAll(p, w, p.mergeOrders(cells), mergeOrder.mermaid)
 }
 
 // Configs prints the merge order of each cell and its configs. The renderings must be in the order of the cells. Images
 // with `operation: convert` have none.
 func (p Printer) Configs(w io.Writer, cells []*render.Cell, renderings []render.Rendering) error {
 	return printAll(p, w, cells, func(c *render.Cell) string {
-		parts := []string{p.order(c).text()}
+		parts := []string{p.mergeOrderOf(c).text()}
 		for ; len(renderings) > 0 && renderings[0].Cell == c; renderings = renderings[1:] {
 			parts = append(parts, "\nmerged config of "+renderings[0].Output.Slug+":\n")
 			for line := range strings.Lines(string(renderings[0].Text())) {
@@ -73,22 +76,22 @@ func (p Printer) Configs(w io.Writer, cells []*render.Cell, renderings []render.
 	})
 }
 
-func (p Printer) orders(cells []*render.Cell) []order {
-	out := make([]order, len(cells))
+func (p Printer) mergeOrders(cells []*render.Cell) []mergeOrder {
+	out := make([]mergeOrder, len(cells))
 	for i, c := range cells {
-		out[i] = p.order(c)
+		out[i] = p.mergeOrderOf(c)
 	}
 	return out
 }
 
-func (p Printer) order(c *render.Cell) order {
-	out := order{
+func (p Printer) mergeOrderOf(c *render.Cell) mergeOrder {
+	out := mergeOrder{
 		Image: c.Image.Name, Slugs: make([]string, len(c.Outputs)), Axes: c.Values, Layers: make([]layer, len(c.Layers)),
 	}
 	for i, o := range c.Outputs {
 		out.Slugs[i] = o.Slug
 		for _, from := range p.Parents[o.Slug] {
-			one := parent{from.Output.Slug, "packed", p.place(from.At.Span)}
+			one := parent{from.Output.Slug, "packed", p.placeOf(from.At.Span)}
 			if from.IsBase {
 				one.Role = "base"
 			}
@@ -109,12 +112,12 @@ func (p Printer) order(c *render.Cell) order {
 func (p Printer) includes(list []directives.Include) []include {
 	out := make([]include, len(list))
 	for i, in := range list {
-		out[i] = include{in.Path, p.place(in.Site), p.includes(in.Includes), in.Directive}
+		out[i] = include{in.Path, p.placeOf(in.Site), p.includes(in.Includes), in.Directive}
 	}
 	return out
 }
 
-func (o order) text() string {
+func (o mergeOrder) text() string {
 	head := "cell  " + strings.Join(o.Slugs, ", ")
 	if axes := o.Axes.String(); axes != "" {
 		head += "   (" + axes + ")"
@@ -127,7 +130,7 @@ func (o order) text() string {
 	var rows [][]string
 	for i, l := range o.Layers {
 		rows = append(rows, []string{fmt.Sprintf("%2d", i+1), l.Path, l.Reason})
-		rows = addIncludes(rows, l.Includes, "  ")
+		rows = appendIncludeRows(rows, l.Includes, "  ")
 	}
 	for i, arg := range o.Set {
 		number := fmt.Sprintf("%2d", len(o.Layers)+i+1)
@@ -137,40 +140,42 @@ func (o order) text() string {
 	return strings.Join(append([]string{head}, diag.Columns(rows, "  ")...), "\n  ") + "\n"
 }
 
-func addIncludes(rows [][]string, list []include, indent string) [][]string {
+// appendIncludeRows appends a row for each include in list, and indented rows for its own includes.
+func appendIncludeRows(rows [][]string, list []include, indent string) [][]string {
 	for _, in := range list {
 		rows = append(rows, []string{"", indent + "└─ " + in.directive + " " + in.Path})
-		rows = addIncludes(rows, in.Includes, indent+"   ")
+		rows = appendIncludeRows(rows, in.Includes, indent+"   ")
 	}
 	return rows
 }
 
-func (o order) chart() string {
+// mermaid returns o as a Mermaid flowchart in a Markdown code block, below its slugs.
+func (o mergeOrder) mermaid() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "**`%s`**\n\n```mermaid\nflowchart TD\n", strings.Join(o.Slugs, "`, `"))
 	for i, l := range o.Layers {
 		id := fmt.Sprintf("f%d", i+1)
-		fmt.Fprintf(&b, "    %s[\"%s<br/>%s\"]\n", id, escape(l.Path), escape(l.Reason))
+		fmt.Fprintf(&b, "    %s[\"%s<br/>%s\"]\n", id, escapeMermaid(l.Path), escapeMermaid(l.Reason))
 		if i > 0 {
 			fmt.Fprintf(&b, "    f%d --> %s\n", i, id)
 		}
 		chartIncludes(&b, id, l.Includes)
 	}
-	fmt.Fprintf(&b, "    f%d --> result([\"%s\"])\n```\n", len(o.Layers), escape(o.Slugs[0]))
+	fmt.Fprintf(&b, "    f%d --> result([\"%s\"])\n```\n", len(o.Layers), escapeMermaid(o.Slugs[0]))
 	return b.String()
 }
 
-// chartIncludes draws the includes of a document with dotted lines.
+// chartIncludes writes a Mermaid node for each of includes, recursively, with a dotted arrow to the node id.
 func chartIncludes(b *strings.Builder, id string, includes []include) {
 	for i, in := range includes {
 		below := fmt.Sprintf("%si%d", id, i+1)
-		fmt.Fprintf(b, "    %s[/\"%s\"/] -.-> %s\n", below, escape(in.Path), id)
+		fmt.Fprintf(b, "    %s[/\"%s\"/] -.-> %s\n", below, escapeMermaid(in.Path), id)
 		chartIncludes(b, below, in.Includes)
 	}
 }
 
-// escape escapes a text between the quotes of a chart.
-func escape(text string) string {
+// escapeMermaid escapes text for a quoted label in a Mermaid chart.
+func escapeMermaid(text string) string {
 	r := strings.NewReplacer("&", "&amp;", `"`, "&quot;", "<", "&lt;", ">", "&gt;", "#", "&num;", "\n", " ")
 	return r.Replace(text)
 }

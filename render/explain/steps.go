@@ -11,8 +11,8 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// head returns the first line of a story: the path and its cells.
-func (s *Story) head() string {
+// heading returns the first line of s, with the path and its cells, followed by an empty line.
+func (s *Story) heading() string {
 	cells := strings.Join(s.Cells, ", ")
 	if len(s.Cells) > 1 {
 		cells = diag.Count(len(s.Cells), "cell") + ": " + cells
@@ -20,8 +20,8 @@ func (s *Story) head() string {
 	return wrap(s.Path+"   in "+cells, "    ") + "\n\n"
 }
 
-// text returns a story without its head.
-func (s *Story) text() string {
+// body returns the text of s below the heading: the table of events, the result and its details.
+func (s *Story) body() string {
 	var events [][]string
 	for i, e := range s.Events {
 		mark := " "
@@ -33,145 +33,150 @@ func (s *Story) text() string {
 			events = append(events, []string{"", "└─ included at " + site.String()})
 		}
 	}
-	return table("  ", events) + "\n" + wrap("result: "+s.result, "    ") + "\n" + s.details()
+	return formatTable("  ", events) + "\n" + wrap("result: "+s.result, "    ") + "\n" + s.details()
 }
 
-// Result says what came out of the events: the value, the names in it, its parts, and the items that are gone.
+// Result returns the final value as text, followed by the names that it uses, its items or keys, and the items that
+// were removed.
 func (s *Story) Result() string { return "result: " + s.result + "\n" + s.details() }
 
+// details returns the tables below the result: the names in the value, its items or keys, and the removed items.
 func (s *Story) details() string {
-	var gone [][]string
-	parts := make([][]string, 0, len(s.Keys))
+	var removedRows [][]string
+	keyRows := make([][]string, 0, len(s.Keys))
 	for _, k := range s.Keys {
 		state := diag.Count(k.Contributions, "contribution")
 		if k.Removed {
 			state = "removed"
 		}
-		parts = append(parts, []string{k.Key, k.String(), k.Reason, state})
+		keyRows = append(keyRows, []string{k.Key, k.String(), k.Reason, state})
 	}
-	text := namesText(s.Names, "  ") + itemsText(s.Items) + table("  ", parts)
+	text := namesText(s.Names, "  ") + itemsText(s.Items) + formatTable("  ", keyRows)
 	if len(s.Gone) == 0 {
 		return text
 	}
 	for _, g := range s.Gone {
-		gone = append(gone, []string{"", g.String() + because(g.Reason), "by " + g.By.String() + because(g.ByReason)})
+		removedRows = append(removedRows, []string{"", g.String() + reasonSuffix(g.Reason), "by " + g.By.String() + reasonSuffix(g.ByReason)})
 	}
-	left := room(gone)
+	maxWidth := remainingWidth(removedRows)
 	for i, g := range s.Gone {
-		gone[i][0] = shownItem(g.node, left)
+		removedRows[i][0] = formatItem(g.node, maxWidth)
 	}
-	return text + "gone:\n" + table("  ", gone)
+	return text + "gone:\n" + formatTable("  ", removedRows)
 }
 
-// itemsText lists the items of a list with their places. If those leave too little room for the items, the file and
-// the reason stand once, above the items that share them.
+// itemsText returns a table of the items in list with their places. If that is too wide, the file and the reason are
+// printed once, above the consecutive items that share them.
 func itemsText(list []item) string {
 	rows := make([][]string, len(list))
 	for i, item := range list {
 		rows[i] = []string{fmt.Sprintf("[%d]", i), "", item.String(), item.Reason}
 	}
-	fillItems(rows, list)
-	if room(rows) >= 0 {
-		return table("  ", rows)
+	fillItemColumn(rows, list)
+	if remainingWidth(rows) >= 0 {
+		return formatTable("  ", rows)
 	}
 	for i, item := range list {
 		rows[i] = []string{"  " + rows[i][0], "", fmt.Sprintf("line %d", item.Line)}
 	}
-	fillItems(rows, list)
+	fillItemColumn(rows, list)
 	var out strings.Builder
 	for from, to := 0, 1; from < len(list); to++ {
 		if first := list[from]; to == len(list) || list[to].File != first.File || list[to].Reason != first.Reason {
-			out.WriteString(wrap("  "+first.File+because(first.Reason), "      ") + "\n" + table("  ", rows[from:to]))
+			out.WriteString(wrap("  "+first.File+reasonSuffix(first.Reason), "      ") + "\n" + formatTable("  ", rows[from:to]))
 			from = to
 		}
 	}
 	return out.String()
 }
 
-// fillItems puts items into the empty column of their rows, shortened to fit.
-func fillItems(rows [][]string, list []item) {
-	left := room(rows)
+// fillItemColumn writes each item of list into the empty second column of its row, shortened to fit the line.
+func fillItemColumn(rows [][]string, list []item) {
+	maxWidth := remainingWidth(rows)
 	for i, item := range list {
-		rows[i][1] = shownItem(item.node, left)
+		rows[i][1] = formatItem(item.node, maxWidth)
 	}
 }
 
-// namesText lists the names in a template with their values.
-func namesText(names []name, indent string) string {
+// namesText returns a table of the `${name}`s in a template with their values, followed by the names that those values
+// use.
+func namesText(names []nameUse, indent string) string {
 	rows := make([][]string, len(names))
 	var below []string
 	for i, n := range names {
-		rows[i] = []string{template.Of(n.Name), "`" + n.Value + "`", n.Kind, n.where, n.used}
+		rows[i] = []string{template.Ref(n.Name), "`" + n.Value + "`", n.Kind, n.setText, n.atText}
 		if len(n.Names) > 0 {
 			below = append(below, indent+"in ${"+n.Name+"}:\n", namesText(n.Names, indent+"  "))
 		}
 	}
-	return table(indent, rows) + strings.Join(below, "")
+	return formatTable(indent, rows) + strings.Join(below, "")
 }
 
-func because(reason string) string {
+// reasonSuffix returns " (reason)", or "" if reason is empty.
+func reasonSuffix(reason string) string {
 	if reason == "" {
 		return ""
 	}
 	return " (" + reason + ")"
 }
 
-// result describes the final value. last is the value of the last event, which is still a template if names were filled
-// in.
-func result(value, last *yamltree.Node) string {
+// describeResult describes the final value. last is the value of the last event, which is still a template if names
+// were filled in.
+func describeResult(value, last *yamltree.Node) string {
 	switch {
 	case value == nil:
 		return "nothing"
 	case value.Kind == yamltree.Scalar && last.Has(yamltree.HasTemplate):
 		return directives.ShownText(value) + ", from the template " + directives.Shown(last)
-	case value.Kind == yamltree.Scalar && template.Is(value.Span.Text()): // a part filled it in
+	// the template was expanded with the params of a part
+	case value.Kind == yamltree.Scalar && template.Is(value.Span.Text()):
 		return directives.ShownText(value)
 	}
-	return shown(value)
+	return describeValue(value)
 }
 
-// did describes what an event did.
-func did(e directives.Event) string {
+// describeEvent says in a few words what e did, such as "appends 2 items".
+func describeEvent(e directives.Event) string {
 	if e.Repeated || e.Directive != "" {
-		return displaced(e)
+		return describeOverride(e)
 	}
-	value, by := shown(directives.Body(e.Node)), e.Priority.By()
+	value, by := describeValue(directives.Body(e.Node)), e.Priority.By()
 	switch {
 	case e.Outranked:
 		return value + by + " is outranked"
 	case e.Outranks:
-		return outranks(e, value) + by + ", which outranks " + shown(e.Before)
+		return describeOutranking(e, value) + by + ", which outranks " + describeValue(e.Before)
 	case e.After != nil && directives.IsDirective(e.Node):
-		return edits(e)
+		return describeListEdits(e)
 	case e.Before == nil || e.After == nil || e.Before.Kind != e.After.Kind:
 		return "sets " + value + by
 	case e.After.Kind == yamltree.Map:
-		return "merges " + diag.Some(e.Node.Keys(), 6)
+		return "merges " + diag.ListAtMost(e.Node.Keys(), 6)
 	case e.After.Kind == yamltree.List:
-		return plainList(e)
+		return describeListMerge(e)
 	case yamltree.SameScalar(e.Before, directives.Body(e.Node)):
 		return "repeats " + value
 	case yamltree.SameScalar(e.Before, e.After):
-		return "sets " + value + by + ", in conflict with " + shown(e.Before)
+		return "sets " + value + by + ", in conflict with " + describeValue(e.Before)
 	}
-	return "sets " + value + ", overrides " + shown(e.Before) + " (`scalar: last`)"
+	return "sets " + value + ", overrides " + describeValue(e.Before) + " (`scalar: last`)"
 }
 
-// outranks describes the value that replaced one of a lower priority.
-func outranks(e directives.Event, value string) string {
+// describeOutranking describes an event that overrode a value of a lower priority. value is the new value, formatted.
+func describeOutranking(e directives.Event, value string) string {
 	if e.After != nil && directives.IsDirective(e.Node) {
-		return edits(e)
+		return describeListEdits(e)
 	}
 	return "sets " + value
 }
 
-// plainList describes what a plain list did.
-func plainList(e directives.Event) string {
+// describeListMerge describes how a list without directives was merged into the inherited list.
+func describeListMerge(e directives.Event) string {
 	added := len(e.After.Items) - len(e.Before.Items) + len(e.Gone)
 	appends := "appends " + diag.Count(added, "item")
 	switch merged := len(e.Node.Items) - added; {
 	case e.Policy == directives.ListReplace:
-		return "sets " + shown(e.Node) + ", over " + shown(e.Before) + " (`list: replace`)"
+		return "sets " + describeValue(e.Node) + ", over " + describeValue(e.Before) + " (`list: replace`)"
 	case e.Policy == directives.ListSet || merged == 0:
 		return appends
 	case added == 0:
@@ -181,55 +186,56 @@ func plainList(e directives.Event) string {
 	}
 }
 
-// displaced describes what a `$set`, `$replace` or `$unset` did, or a part that was merged already.
-func displaced(e directives.Event) string {
+// describeOverride describes a `$set`, `$replace` or `$unset`, or a `$use` of a part that was merged already.
+func describeOverride(e directives.Event) string {
 	over := ""
 	switch {
 	case e.Before == nil:
 	case !e.Holds && yamltree.Equal(e.Before, e.After):
-		over = ", outranked by " + shown(e.Before)
+		over = ", outranked by " + describeValue(e.Before)
 	default:
-		over = ", over " + shown(e.Before)
+		over = ", over " + describeValue(e.Before)
 	}
 	switch {
 	case e.Repeated:
-		return "`$use` " + shown(e.Node) + ", which is merged already"
+		return "`$use` " + describeValue(e.Node) + ", which is merged already"
 	case e.Above != "":
 		return "`" + e.Directive + "` of the whole `" + e.Above + "`" + over
 	case e.Directive == directives.KeyUnset:
 		return "`$unset`" + over
 	case e.Directive == directives.KeyReplace:
-		return "`$replace` with " + shown(e.Node.Entries[0].Value) + over
+		return "`$replace` with " + describeValue(e.Node.Entries[0].Value) + over
 	}
-	return "`$set` " + shown(directives.Body(e.Node)) + over
+	return "`$set` " + describeValue(directives.Body(e.Node)) + over
 }
 
-// shown returns a scalar as it is written, a map by its id, and other values by their size.
-func shown(n *yamltree.Node) string {
+// describeValue returns a short form of n: a scalar or directive as it is written, a map with an id in brief, and any
+// other map or list by its size.
+func describeValue(n *yamltree.Node) string {
 	switch {
 	case directives.IsDirective(n) || n.Kind == yamltree.Scalar:
 		return directives.Shown(n)
 	case items.Name(n) != "" && !n.Has(yamltree.HasDirective):
-		return "`" + items.Brief(n, width/3) + "`"
+		return "`" + items.Brief(n, lineWidth/3) + "`"
 	case n.Kind == yamltree.Map:
 		return "a map of " + diag.Count(len(n.Entries), "key")
 	}
 	return "a list of " + diag.Count(len(n.Items), "item")
 }
 
-// edits describes what directives did to a list.
-func edits(e directives.Event) string {
+// describeListEdits says how many items each list directive of e edited.
+func describeListEdits(e directives.Event) string {
 	var words []string
 	for _, d := range directives.Table() {
 		if e.Node.Get(d.Name) != nil {
-			words = append(words, d.Did+" "+diag.Count(edited(e, d.Name), "item"))
+			words = append(words, d.Did+" "+diag.Count(countEditedItems(e, d.Name), "item"))
 		}
 	}
 	return strings.Join(words, ", ")
 }
 
-// edited returns how many items a directive has edited. One without operands edits them all.
-func edited(e directives.Event, name string) (count int) {
+// countEditedItems returns how many items the directive name edited in e. A directive without operands edits all items.
+func countEditedItems(e directives.Event, name string) (count int) {
 	if e.Node.Get(name).Kind == yamltree.Scalar {
 		return len(e.After.Items)
 	}
@@ -239,7 +245,7 @@ func edited(e directives.Event, name string) (count int) {
 		case o.Role == directives.NamedItems:
 			count = len(e.Gone)
 		case name == directives.KeyUnion: // without items that the list already had
-			count = among(o.Node.Items, e.After.Items)
+			count = countContained(o.Node.Items, e.After.Items)
 		default:
 			count += len(o.Node.Items)
 		}
@@ -247,10 +253,11 @@ func edited(e directives.Event, name string) (count int) {
 	return count
 }
 
-// among returns how many of some items are in a list. New items are near its end.
-func among(some, list []*yamltree.Node) int {
-	missing := make(map[*yamltree.Node]bool, len(some))
-	for _, item := range some {
+// countContained returns how many nodes of wanted are in list, compared by pointer. It searches from the end, where new
+// items are.
+func countContained(wanted, list []*yamltree.Node) int {
+	missing := make(map[*yamltree.Node]bool, len(wanted))
+	for _, item := range wanted {
 		missing[item] = true
 	}
 	all := len(missing)
@@ -260,7 +267,7 @@ func among(some, list []*yamltree.Node) int {
 	return all - len(missing)
 }
 
-// shownItem returns an item as the config has it, in about so many columns.
-func shownItem(n *yamltree.Node, columns int) string {
+// formatItem returns the list item n in backquotes, shortened to about columns characters.
+func formatItem(n *yamltree.Node, columns int) string {
 	return "`" + items.Brief(n, columns-len("``")) + "`"
 }

@@ -8,33 +8,34 @@ import (
 	"tailor/internal/diag"
 )
 
-// width is the most columns of a line. Only a single word, such as a long path, can make it wider.
-const width = 100
+// lineWidth is the maximum width of a printed line. Only a single long word, such as a path, can exceed it.
+const lineWidth = 100
 
-// table returns rows of cells as indented lines. A cell that does not fit goes to the next line.
-func table(indent string, rows [][]string) string {
+// formatTable aligns rows in columns and indents them. A row that is wider than lineWidth is folded.
+func formatTable(indent string, rows [][]string) string {
 	var out strings.Builder
 	for i, line := range diag.Columns(rows, "  ") {
 		line = strings.TrimRight(indent+line, " ")
-		if diag.Width(line) > width {
-			line = fold(line, rows[i], indent)
+		if diag.Width(line) > lineWidth {
+			line = foldRow(line, rows[i], indent)
 		}
 		out.WriteString(line + "\n")
 	}
 	return out.String()
 }
 
-// fold makes a line fit: without its padding, or with its last cells on the next line.
-func fold(line string, cells []string, indent string) string {
-	if tight := strings.TrimRight(indent+strings.Join(cells, "  "), " "); diag.Width(tight) <= width {
+// foldRow makes line, the aligned form of fields, fit into lineWidth: it drops the padding, or else moves the last
+// fields to the next line.
+func foldRow(line string, fields []string, indent string) string {
+	if tight := strings.TrimRight(indent+strings.Join(fields, "  "), " "); diag.Width(tight) <= lineWidth {
 		return tight
 	}
 	moved, indent := "", indent+"       "
-	for _, cell := range slices.Backward(cells[min(2, len(cells)):]) {
-		if diag.Width(line) <= width {
+	for _, field := range slices.Backward(fields[min(2, len(fields)):]) {
+		if diag.Width(line) <= lineWidth {
 			break
 		}
-		line, moved = strings.TrimRight(strings.TrimSuffix(line, cell), " "), strings.TrimSpace(cell+"  "+moved)
+		line, moved = strings.TrimRight(strings.TrimSuffix(line, field), " "), strings.TrimSpace(field+"  "+moved)
 	}
 	if moved == "" {
 		return wrap(line, indent)
@@ -48,7 +49,7 @@ func wrap(line, indent string) string {
 	used, isEmpty := 0, true
 	for word := range strings.SplitAfterSeq(line, " ") {
 		size := diag.Width(strings.TrimSuffix(word, " "))
-		if size > 0 && !isEmpty && used+size > width {
+		if size > 0 && !isEmpty && used+size > lineWidth {
 			out, used = append(bytes.TrimRight(out, " "), "\n"+indent...), len(indent)
 		}
 		out, used, isEmpty = append(out, word...), used+size+1, isEmpty && size == 0
@@ -56,11 +57,12 @@ func wrap(line, indent string) string {
 	return string(out)
 }
 
-// room returns how many columns an indented table has left for its empty column.
-func room(rows [][]string) int {
+// remainingWidth returns how many characters of a line are left for the empty column of rows, in a table that is
+// indented by two spaces. It is negative if the table is already too wide.
+func remainingWidth(rows [][]string) int {
 	used := 0
 	for _, line := range diag.Columns(rows, "  ") {
 		used = max(used, diag.Width(line))
 	}
-	return width - len("  ") - used
+	return lineWidth - len("  ") - used
 }

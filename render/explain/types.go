@@ -5,7 +5,7 @@ type (
 	// Event is what one layer did to the path.
 	Event = event
 	// Name is a `${name}` in the value, with what it stands for.
-	Name = name
+	Name = nameUse
 	// Item is an item of a list, with the layer that it comes from.
 	Item = item
 	// GoneItem is an item that a layer removed.

@@ -34,7 +34,7 @@ func (img *Image) nameFiles(documents values) (usual string) {
 		names = append(names, d.Get("params").Children[0].Scalar.Value)
 		extensions = append(extensions, strings.TrimSuffix(path.Ext(img.Configs[cell].FileName()), ".yaml"))
 	}
-	byParam := template.Of(img.fileParam())
+	byParam := template.Ref(img.fileParam())
 	switch {
 	case img.FileName != "" && img.FileName != byParam && len(distinct(extensions)) == 1:
 		img.FileName = strings.TrimSuffix(img.FileName, ".yml") + extensions[0]

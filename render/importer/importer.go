@@ -197,7 +197,7 @@ func (img *Image) SetAxes(fileName render.Arg) []diag.Diagnostic {
 		if a.isArch() {
 			slices.Sort(values)
 		} else if len(values) == 1 {
-			img.FileName = strings.ReplaceAll(img.FileName, template.Of(a.name), values[0])
+			img.FileName = strings.ReplaceAll(img.FileName, template.Ref(a.name), values[0])
 			continue // it says nothing
 		}
 		img.Matrix = append(img.Matrix, matrix.Axis{Name: a.name, Values: values, Span: fileName.Span})

@@ -114,7 +114,7 @@ func (s sizes) toParams(at, owner string, copies []*styled.Value) (typed bool) {
 	for i, v := range copies {
 		typed = typed || v.Scalar.Type != yamltree.String
 		s.documents[i].Get("params").Add(styled.Join(v).As(name))
-		v.Scalar, v.Comments = styled.Text(template.Of(name)).Scalar, styled.Comments{}
+		v.Scalar, v.Comments = styled.Text(template.Ref(name)).Scalar, styled.Comments{}
 	}
 	return typed
 }

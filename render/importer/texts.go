@@ -82,7 +82,7 @@ func withAxis(text string, pin matrix.Pair) string {
 		case before == "$" || before == "{" || after == "}" || matrix.ValidName(before) || matrix.ValidName(after):
 			out.WriteString(pin.Value)
 		default:
-			out.WriteString(template.Of(pin.Axis))
+			out.WriteString(template.Ref(pin.Axis))
 		}
 		out.WriteString(part)
 	}

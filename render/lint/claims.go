@@ -10,78 +10,81 @@ import (
 	"tailor/render"
 )
 
-// claim is a question about a contribution that only a finished config answers: names are filled in after the merge,
-// and later layers may remove the value.
-type claim struct {
+// recheck is a contribution that must be checked again in the finished config, because `${...}` is filled in after the
+// merge, and later layers may remove the value.
+type recheck struct {
 	*facts
 
-	at    *place
-	value source.Span // the place of the merged value, which tells it from others with the same path
-	keys  []string    // by which its items are merged
-	isSet bool        // its plain items are added only if they are missing
-	layer int         // in the current cell
+	state *pathState  // of the contribution's path
+	value source.Span // of the merged value; tells it apart from others with the same path
+	keys  []string    // the keys by which its items are merged
+	isSet bool        // the list policy is `set`: plain items are added only if missing
+	layer int         // the position of its layer in the current cell
 }
 
-// noteClaims makes claims for the contributions to a list with names in it, and to a map that came out empty.
-func (l *Linter) noteClaims(p directives.Place, all []*facts) {
+// recordRechecks records a recheck for the contributions to a list that contains `${...}`, and to a map that the merge
+// left empty.
+func (l *Linter) recordRechecks(p directives.Place, all []*facts) {
 	value := p.Value()
 	if value == nil || value.Kind == yamltree.Scalar || !strings.HasPrefix(p.Path(), "config.") {
 		return
 	}
 	isLeftEmpty := value.Kind == yamltree.Map && value.Size() == 1 &&
-		!slices.ContainsFunc(all, func(f *facts) bool { return isWrittenEmpty(directives.Body(f.node)) })
+		!slices.ContainsFunc(all, func(f *facts) bool { return isEmptyLiteral(directives.Body(f.node)) })
 	for _, f := range all {
 		hasNames := value.Kind == yamltree.List && (value.Has(yamltree.HasTemplate) || f.node.Has(yamltree.HasTemplate))
-		if !isLeftEmpty && (!hasNames || f.onlyAdds && p.Appends()) || f.claimed[value.Span] {
+		if !isLeftEmpty && (!hasNames || f.onlyAdds && p.Appends()) || f.hasRecheck[value.Span] {
 			continue
 		}
-		l.addClaim(p, f)
+		l.addRecheck(p, f)
 	}
 }
 
-func (l *Linter) addClaim(p directives.Place, f *facts) {
-	if f.claimed == nil {
-		f.claimed = map[source.Span]bool{}
+// addRecheck records that f must be checked against the merged value of p in each config that has f's layer.
+func (l *Linter) addRecheck(p directives.Place, f *facts) {
+	if f.hasRecheck == nil {
+		f.hasRecheck = map[source.Span]bool{}
 	}
-	f.claimed[p.Value().Span] = true
-	at := l.places[p.Path()]
-	if at.pattern == nil {
-		at.pattern, _ = yamltree.ParsePattern(strings.TrimPrefix(p.Path(), "config.")) // the merge wrote it
+	f.hasRecheck[p.Value().Span] = true
+	state := l.paths[p.Path()]
+	if state.pattern == nil {
+		// a path from the merge always parses
+		state.pattern, _ = yamltree.ParsePattern(strings.TrimPrefix(p.Path(), "config."))
 	}
-	l.claims[f.of.Layer] = append(l.claims[f.of.Layer], claim{
-		facts: f, at: at, value: p.Value().Span, keys: mergeKeys(p, f.node),
+	l.rechecks[f.contribution.Layer] = append(l.rechecks[f.contribution.Layer], recheck{
+		facts: f, state: state, value: p.Value().Span, keys: mergeKeys(p, f.node),
 		isSet: p.ListPolicy().List == directives.ListSet,
 	})
-	l.hasClaims.Store(true)
+	l.hasRechecks.Store(true)
 }
 
-// answerClaims answers the claims of the layers of a config.
-func (l *Linter) answerClaims(r render.Rendering) {
-	if !l.hasClaims.Load() {
+// runRechecks runs the rechecks of all layers of a finished config, and defers their warnings.
+func (l *Linter) runRechecks(r render.Rendering) {
+	if !l.hasRechecks.Load() {
 		return
 	}
-	config := &filled{rendering: r, layers: map[*source.File]int{}}
-	claims := map[*place]map[source.Span][]claim{}
+	checker := &rechecker{rendering: r, layerIndex: map[*source.File]int{}}
+	byPath := map[*pathState]map[source.Span][]recheck{}
 	l.mu.Lock()
 	for _, layer := range r.Cell.ConfigLayers {
-		position := len(config.layers)
-		config.layers[layer.Root.Span.File] = position
-		for _, c := range l.claims[layer] {
-			if claims[c.at] == nil {
-				claims[c.at] = map[source.Span][]claim{}
+		position := len(checker.layerIndex)
+		checker.layerIndex[layer.Root.Span.File] = position
+		for _, c := range l.rechecks[layer] {
+			if byPath[c.state] == nil {
+				byPath[c.state] = map[source.Span][]recheck{}
 			}
 			c.layer = position
-			claims[c.at][c.value] = append(claims[c.at][c.value], c)
+			byPath[c.state][c.value] = append(byPath[c.state][c.value], c)
 		}
 	}
 	l.mu.Unlock()
-	for at, byValue := range claims {
-		at.pattern.Each(r.Config, func(_ yamltree.Path, n *yamltree.Node) { config.check(n, byValue[n.Span]) })
+	for state, byValue := range byPath {
+		state.pattern.Each(r.Config, func(_ yamltree.Path, n *yamltree.Node) { checker.check(n, byValue[n.Span]) })
 	}
-	for _, d := range config.found {
+	for _, d := range checker.warnings {
 		d.Notes = []string{"for example in " + r.Output.Slug}
 		l.mu.Lock()
-		l.keep(d)
+		l.deferWarning(d)
 		l.mu.Unlock()
 	}
 }

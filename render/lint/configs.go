@@ -19,49 +19,50 @@ type configWarning struct {
 	value source.Span // of the wrong value, or of the value of the wrong key
 }
 
-// configWarningID is the same for a warning in all cells.
+// configWarningID identifies a configWarning across cells, so that it is reported once.
 type configWarningID struct {
 	message, help string
-	places        [2]source.Span // of the first and the last label
-	includes      [2]source.Span // the innermost and the outermost one
+	spans         [2]source.Span // of the first and the last label
+	includes      [2]source.Span // the innermost and the outermost include of the primary label
 }
 
-// inspect calls the lints for one finished config.
-func (l *Linter) inspect(r render.Rendering) {
+// inspectConfig calls the config hook of each lint for one finished config.
+func (l *Linter) inspectConfig(r render.Rendering) {
 	for i := range l.lints {
-		if see := l.lints[i].config; see != nil {
-			see(l, r)
+		if hook := l.lints[i].config; hook != nil {
+			hook(l, r)
 		}
 	}
 }
 
-// warnOfConfig remembers a warning about a value of a finished config.
-func (l *Linter) warnOfConfig(d diag.Diagnostic, value *yamltree.Node) {
+// addConfigWarning records d, a warning about value in a finished config, for [Linter.reportConfigWarnings].
+func (l *Linter) addConfigWarning(d diag.Diagnostic, value *yamltree.Node) {
 	id := configWarningID{message: d.Message, help: d.Help}
-	id.places = [2]source.Span{d.Primary().Span, d.Labels[len(d.Labels)-1].Span}
+	id.spans = [2]source.Span{d.Primary().Span, d.Labels[len(d.Labels)-1].Span}
 	if via := d.Primary().Via; len(via) > 0 {
 		id.includes = [2]source.Span{via[0], via[len(via)-1]}
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.ofConfigs[id] = configWarning{d, value.Span}
+	l.configWarnings[id] = configWarning{d, value.Span}
 }
 
-// reportConfigs reports the warnings that no other lint has explained. Those know more of the cause, such as a missing
-// space in `{hostname:gizmo}`.
-func (l *Linter) reportConfigs() {
-	if len(l.ofConfigs) == 0 {
+// reportConfigWarnings reports the recorded config warnings. It skips those that overlap a warning in rootCauseCodes,
+// which names the cause more precisely, such as a missing space in `{hostname:gizmo}`. A second disk is always
+// reported.
+func (l *Linter) reportConfigWarnings() {
+	if len(l.configWarnings) == 0 {
 		return
 	}
 	explained := map[*source.File][]source.Span{}
 	for _, d := range l.report.All() {
-		if at := d.Primary().Span; slices.Contains(knownCauses, d.Code) {
+		if at := d.Primary().Span; slices.Contains(rootCauseCodes, d.Code) {
 			explained[at.File] = append(explained[at.File], at)
 		}
 	}
-	// Cells can give one warning different helps, and the report keeps the first.
+	// The help of one warning can differ between cells, and the report keeps the first, so sort for a stable result.
 	byHelp := func(a, b configWarning) int { return cmp.Or(strings.Compare(a.Help, b.Help), a.value.Compare(b.value)) }
-	for _, w := range slices.SortedFunc(maps.Values(l.ofConfigs), byHelp) {
+	for _, w := range slices.SortedFunc(maps.Values(l.configWarnings), byHelp) {
 		at := w.Primary().Span
 		if w.value.File == at.File {
 			at.End = max(at.End, w.value.End)
@@ -73,8 +74,8 @@ func (l *Linter) reportConfigs() {
 	}
 }
 
-// knownCauses are the warnings about slips that also give a config a wrong key or shape.
-var knownCauses = []diag.Code{
+// rootCauseCodes are the codes of mistakes that also cause a wrong key or shape in the finished config.
+var rootCauseCodes = []diag.Code{
 	render.CodeJoinedKey, render.CodeJoinedItem, render.CodeSplitValue, render.CodeEditInItem,
 	render.CodeForeignOperator, render.CodeWrongLevel, render.CodeNoTarget, render.CodeIdleUnset,
 	render.CodeRemoveUnmatched,

@@ -9,12 +9,13 @@ import (
 	"tailor/render"
 )
 
-// diskPolicies make the disk of a later file change the inherited one. `tailor init NAME advanced` writes them.
+// diskPolicies are the policies that merge the disk of a later file into the inherited disk. `tailor init NAME
+// advanced` writes them.
 const diskPolicies = "merge:\n" +
 	"  - { at: storage.disks, list: index }\n" +
 	`  - { at: "storage.disks[*].partitions", list: "key:id" }`
 
-// secondDisk warns of a disk that is added to that of an earlier file. Image Customizer supports only one.
+// secondDisk warns of a disk that is added beside the disk of an earlier file. Image Customizer supports only one.
 func (l *Linter) secondDisk(r render.Rendering) {
 	disks := ic.FieldDisks.In(r.Config).List()
 	if len(disks) < 2 {
@@ -25,24 +26,25 @@ func (l *Linter) secondDisk(r render.Rendering) {
 		if compareOrder(r.Cell, disk, first) == 0 {
 			continue
 		}
-		inherited := in(first, first.Shown(nil))
+		inherited := labelAt(first, first.Shown(nil))
 		inherited.Text = "the inherited disk"
 		d := warning(render.CodeSecondDisk, "this adds a second disk, and Image Customizer supports only one", "",
-			in(disk, disk.Shown(nil)), inherited)
+			labelAt(disk, disk.Shown(nil)), inherited)
 		d.Help, d.Notes = secondDiskHelp(r.Cell, first, disk)
-		l.warnOfConfig(d, disk)
+		l.addConfigWarning(d, disk)
 	}
 }
 
-// secondDiskHelp says how the second disk of a cell can change or replace the first one.
+// secondDiskHelp explains how to make the disk second modify or replace the inherited disk first.
 func secondDiskHelp(cell *render.Cell, first, second *yamltree.Node) (help string, notes []string) {
 	const replace = "to replace the inherited disk, write `disks: { $replace: [...] }`"
 	old, added := partitionIDs(first), partitionIDs(second)
-	if second.Get("partitionTableType") != nil && len(old) > 0 && slices.Contains(added, old[0]) { // a whole layout
+	// second is a complete layout
+	if second.Get("partitionTableType") != nil && len(old) > 0 && slices.Contains(added, old[0]) {
 		return replace, []string{"to change only a part of it, write `disks: { $merge: { index: 0, items: [...] } }`"}
 	}
 	help = "to change the inherited disk, "
-	_, edit := asWritten(cell, second)
+	_, edit := findInSource(cell, second)
 	switch merges := mergesDisks(cell.Image); {
 	case merges && edit == "":
 		help += "list only one disk here"
@@ -56,7 +58,8 @@ func secondDiskHelp(cell *render.Cell, first, second *yamltree.Node) (help strin
 	return help + partitionsHelp(first, old, added), []string{replace}
 }
 
-// partitionsHelp returns what else is needed to merge partitions onto those of a disk. old and added are their ids.
+// partitionsHelp returns further lines of help for merging partitions into disk. old has the ids of disk's partitions,
+// and added those of the new ones. It may overwrite added.
 func partitionsHelp(disk *yamltree.Node, old, added []string) (help string) {
 	isOld := func(id string) bool { return slices.Contains(old, id) }
 	if slices.ContainsFunc(added, isOld) {

@@ -15,45 +15,45 @@ import (
 	"tailor/render"
 )
 
-// notIncluded warns of YAML files that are not included, although others in their directory are. Their name may be
-// misspelled somewhere. Files that configs name do not count: Image Customizer reads them.
+// notIncluded warns of YAML files that are not included, although others in their directory are: an `$include` may
+// misspell the name. It skips files that a config refers to, because Image Customizer reads them.
 func (l *Linter) notIncluded() {
 	if len(l.plan.Images()) == 0 || !l.w.LoadAll() {
 		return // a broken image may include any file
 	}
 	l.rootFragments()
-	beside := map[string]string{} // from each file that is not included to one beside it that is
+	unread := map[string]string{} // maps each file that is not included to an included file in its directory
 	searched := map[string]bool{}
 	for _, img := range l.w.Images {
 		included, _ := img.Included()
 		for _, name := range included {
 			if dir := path.Dir(name); !searched[dir] {
 				searched[dir] = true
-				l.addUnread(beside, name)
+				l.addUnreadSiblings(unread, name)
 			}
 		}
 	}
-	if len(beside) == 0 {
+	if len(unread) == 0 {
 		return
 	}
 	patterns := map[string]bool{}
 	for _, img := range l.w.Images {
-		for _, pattern := range named(img) {
+		for _, pattern := range referencedGlobs(img) {
 			patterns[pattern] = true
 		}
 	}
-	deleteNamed(beside, patterns)
+	deleteMatching(unread, patterns)
 	for _, img := range l.w.Images {
-		if len(beside) == 0 {
+		if len(unread) == 0 {
 			return
 		}
 		for _, c := range l.w.Evaluate(img) {
 			for _, o := range c.Outputs {
-				delete(beside, c.Path(o)) // `tailor export` writes it there
+				delete(unread, c.Path(o)) // `tailor export` writes it there
 			}
 		}
 	}
-	for name, included := range beside {
+	for name, included := range unread {
 		w := warning(render.CodeNotIncluded, "nothing includes `"+name+"`",
 			"`$include` it, or move it to another directory",
 			diag.Label{Span: source.NewPath(name).Whole()})
@@ -62,8 +62,9 @@ func (l *Linter) notIncluded() {
 	}
 }
 
-// addUnread adds the YAML files in the directory of an included file that no image reads.
-func (l *Linter) addUnread(beside map[string]string, included string) {
+// addUnreadSiblings finds the YAML files in the directory of included that no image has read, and maps each of them to
+// included in unread. It does nothing if included is a fragment.
+func (l *Linter) addUnreadSiblings(unread map[string]string, included string) {
 	dir := path.Dir(included)
 	if layout.IsFragment(included) {
 		return
@@ -72,14 +73,15 @@ func (l *Linter) addUnread(beside map[string]string, included string) {
 	for _, e := range entries {
 		name := path.Join(dir, e.Name())
 		if layout.IsYAML(name) && !layout.IsHidden(e.Name()) &&
-			e.Type().IsRegular() && l.w.Info(name) == nil && beside[name] == "" {
-			beside[name] = included
+			e.Type().IsRegular() && l.w.Info(name) == nil && unread[name] == "" {
+			unread[name] = included
 		}
 	}
 }
 
-// deleteNamed deletes the files that one of the patterns names. Most patterns are plain paths.
-func deleteNamed(files map[string]string, patterns map[string]bool) {
+// deleteMatching deletes from files each path that matches one of patterns, or lies in a directory that does. Most
+// patterns are plain paths, which need only a map lookup.
+func deleteMatching(files map[string]string, patterns map[string]bool) {
 	for name := range files {
 		for at := name; at != "."; at = path.Dir(at) {
 			if patterns[at] {
@@ -89,14 +91,14 @@ func deleteNamed(files map[string]string, patterns map[string]bool) {
 	}
 	for pattern := range patterns {
 		if strings.ContainsAny(pattern, `*?[{\`) {
-			maps.DeleteFunc(files, func(name, _ string) bool { return names(pattern, name) })
+			maps.DeleteFunc(files, func(name, _ string) bool { return matchesFileOrParent(pattern, name) })
 		}
 	}
 }
 
-// named returns patterns for the files that an image names: its assets, and every string in its documents. A name in a
-// template matches any text.
-func named(img *render.Image) []string {
+// referencedGlobs returns globs for all files that img may refer to: its assets, and every string in its documents. A
+// `${name}` matches any text.
+func referencedGlobs(img *render.Image) []string {
 	dir := render.EscapeGlob(img.Dir)
 	var out []string
 	for _, arg := range img.Assets {
@@ -108,17 +110,18 @@ func named(img *render.Image) []string {
 				if n.Kind != yamltree.Scalar || n.Type != yamltree.String || n.Value == "" {
 					return
 				}
-				out = append(out, path.Join(dir, globOf(n.Value, e.Key.Name == "extraDependencies")))
+				out = append(out, path.Join(dir, templateToGlob(n.Value, e.Key.Name == "extraDependencies")))
 			})
 		}
 	}
 	return out
 }
 
-// globOf returns a glob for all that a template may give.
-func globOf(text string, isGlob bool) string {
+// templateToGlob turns each `${name}` in text into `*`. It escapes the rest, unless isGlob says that text is already a
+// glob.
+func templateToGlob(text string, isGlob bool) string {
 	var glob strings.Builder
-	parts, _ := template.Parse(nil, text) // a malformed one names nothing
+	parts, _ := template.Parse(nil, text) // a malformed template refers to no file
 	for _, p := range parts {
 		if p.IsName {
 			p.Text = "*"
@@ -130,8 +133,9 @@ func globOf(text string, isGlob bool) string {
 	return glob.String()
 }
 
-// names reports whether a pattern matches a file or a directory around it.
-func names(pattern, name string) bool {
+// matchesFileOrParent reports whether pattern matches the file name or one of its parent directories. A pattern that
+// ends in `*` must match the file itself.
+func matchesFileOrParent(pattern, name string) bool {
 	for at := name; at != "."; at = path.Dir(at) {
 		if ok, _ := doublestar.Match(pattern, at); ok && (at == name || !strings.HasSuffix(pattern, "*")) {
 			return true

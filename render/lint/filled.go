@@ -14,80 +14,82 @@ import (
 	"tailor/render"
 )
 
-// filled finds mistakes in a finished config.
-type filled struct {
-	rendering render.Rendering
-	layers    map[*source.File]int // the positions of its layers
-	found     []diag.Diagnostic
+// rechecker runs the rechecks of one finished config, in which `${...}` is filled in.
+type rechecker struct {
+	rendering  render.Rendering
+	layerIndex map[*source.File]int // the position of each layer in merge order, by its file
+	warnings   []diag.Diagnostic
 }
 
-// check answers the claims about a value. They are in the order of their layers.
-func (f *filled) check(n *yamltree.Node, claims []claim) {
+// check runs the rechecks of the value n, which must be in the order of their layers.
+func (f *rechecker) check(n *yamltree.Node, rechecks []recheck) {
 	if n.Kind == yamltree.Map {
-		f.leftEmpty(n, claims)
+		f.checkLeftEmpty(n, rechecks)
 		return
 	}
-	compared := map[string]bool{} // by these keys
-	var sorts *claim
-	there := sync.OnceValue(func() *directives.Finder { return directives.NewFinder(n.Items) })
-	for i, c := range claims {
+	compared := map[string]bool{} // the sets of keys already checked, joined by "+"; "" for whole items
+	var lastSort *recheck
+	finder := sync.OnceValue(func() *directives.Finder { return directives.NewFinder(n.Items) })
+	for i, c := range rechecks {
 		if name := strings.Join(c.keys, "+"); name != "" && !compared[name] {
 			compared[name] = true
-			f.unique(n, c.keys, claims)
+			f.checkDuplicates(n, c.keys, rechecks)
 		}
 		if (c.isSet || c.node.Get(directives.KeyUnion) != nil) && !compared[""] {
 			compared[""] = true
-			f.unique(n, nil, claims)
+			f.checkDuplicates(n, nil, rechecks)
 		}
 		if c.node.Get(directives.KeySort) != nil {
-			sorts = &claims[i]
+			lastSort = &rechecks[i]
 		}
 		for _, removal := range c.node.Get(directives.KeyRemove).List() {
-			f.notRemoved(c, removal, n, there())
+			f.checkRemoved(c, removal, n, finder())
 		}
 	}
-	if sorts != nil {
-		f.sorted(n, *sorts)
+	if lastSort != nil {
+		f.checkSorted(n, *lastSort)
 	}
 }
 
-// hadNames reports whether a value is written with a `${name}`.
-func hadNames(n *yamltree.Node) bool { return template.Is(n.Span.Text()) }
+// hadTemplate reports whether the source text of n contains a `${name}`.
+func hadTemplate(n *yamltree.Node) bool { return template.Is(n.Span.Text()) }
 
-func (f *filled) warn(message, help string, labels ...diag.Label) {
-	f.found = append(f.found, warning(render.CodeAfterFill, message+" once `${...}` is filled in", help, labels...))
+func (f *rechecker) warn(message, help string, labels ...diag.Label) {
+	f.warnings = append(f.warnings, warning(render.CodeAfterFill, message+" once `${...}` is filled in", help, labels...))
 }
 
-// unique warns of items that were added because no other item had their keys, and now one has. Without keys it compares
-// whole items.
-func (f *filled) unique(list *yamltree.Node, keys []string, claims []claim) {
+// checkDuplicates warns of items of list that differed at keys during the merge, but are equal there once `${...}` is
+// filled in. If keys is nil, it compares whole items.
+func (f *rechecker) checkDuplicates(list *yamltree.Node, keys []string, rechecks []recheck) {
 	message := "the list has this item twice"
 	if keys != nil {
 		message = "two items have the same " + diag.List(keys)
 	}
-	compared := sync.OnceValue(func() map[source.Span]bool { return comparedBy(keys, claims) })
+	compared := sync.OnceValue(func() map[source.Span]bool { return comparedItems(keys, rechecks) })
 	seen := make(map[string]*yamltree.Node, len(list.Items))
 	for _, item := range list.Items {
-		id := identity(item, keys)
+		id := itemIdentity(item, keys)
 		first := seen[id]
 		if first == nil {
 			seen[id] = item
 			continue
 		}
-		if f.layers[first.Root()] > f.layers[item.Root()] { // it was sorted, or put before
+		// the later item was sorted or inserted before the earlier one
+		if f.layerIndex[first.Root()] > f.layerIndex[item.Root()] {
 			first, item = item, first
 		}
-		if compared()[item.Span] && (hadNames(item) || hadNames(first)) {
+		if compared()[item.Span] && (hadTemplate(item) || hadTemplate(first)) {
 			f.warn(message, "write both in the same way: items are compared before names are filled in",
 				item.Label(""), first.Label("the other item"))
 		}
 	}
 }
 
-// identity returns a text that is the same for items with equal values at some keys. Without keys, for equal items.
-func identity(item *yamltree.Node, keys []string) string {
+// itemIdentity returns a string that is equal for items with equal values at keys. If keys is nil, it covers the whole
+// item.
+func itemIdentity(item *yamltree.Node, keys []string) string {
 	if keys == nil {
-		return items.Data(item)
+		return items.DataKey(item)
 	}
 	var id []byte
 	for _, key := range keys {
@@ -96,10 +98,11 @@ func identity(item *yamltree.Node, keys []string) string {
 	return string(id)
 }
 
-// comparedBy returns the places of the items that the merge compared with earlier ones, by some keys or whole.
-func comparedBy(keys []string, claims []claim) map[source.Span]bool {
+// comparedItems reports, by span, which items the merge compared with earlier items at keys, or as a whole if keys is
+// nil.
+func comparedItems(keys []string, rechecks []recheck) map[source.Span]bool {
 	out := map[source.Span]bool{}
-	for _, c := range claims {
+	for _, c := range rechecks {
 		for _, it := range c.items {
 			if keys == nil {
 				out[it.node.Span] = it.edit == directives.KeyUnion || it.edit == "" && c.isSet
@@ -111,14 +114,15 @@ func comparedBy(keys []string, claims []claim) map[source.Span]bool {
 	return out
 }
 
-// notRemoved warns of an inherited item that a `$remove` matches only now.
-func (f *filled) notRemoved(c claim, removal, list *yamltree.Node, there *directives.Finder) {
-	meant := removal
+// checkRemoved warns of an inherited item of list that removal, an item of `$remove`, matches only once `${...}` is
+// filled in. finder searches list.
+func (f *rechecker) checkRemoved(c recheck, removal, list *yamltree.Node, finder *directives.Finder) {
+	filledIn := removal
 	if removal.Has(yamltree.HasTemplate) {
-		meant, _ = f.rendering.Names().Fill(removal, "config") // with a wrong name it matches nothing
+		filledIn, _ = f.rendering.Names().Fill(removal, "config") // with an undefined name it matches nothing
 	}
-	for _, at := range there.Find(meant) {
-		if item := list.Items[at]; f.layers[item.Root()] < c.layer && (hadNames(item) || hadNames(removal)) {
+	for _, at := range finder.Find(filledIn) {
+		if item := list.Items[at]; f.layerIndex[item.Root()] < c.layer && (hadTemplate(item) || hadTemplate(removal)) {
 			f.warn("the list still has this item",
 				"write it as the list has it: items are compared before names are filled in",
 				removal.Label(""), item.Label("this one stays"))
@@ -127,14 +131,15 @@ func (f *filled) notRemoved(c claim, removal, list *yamltree.Node, there *direct
 	}
 }
 
-// sorted warns of a `$sort` whose items are out of order now.
-func (f *filled) sorted(list *yamltree.Node, c claim) {
+// checkSorted warns of a `$sort` whose items are out of order once `${...}` is filled in. It ignores the items of later
+// layers.
+func (f *rechecker) checkSorted(list *yamltree.Node, c recheck) {
 	var last *yamltree.Node
 	for _, item := range list.Items {
-		if f.layers[item.Root()] > c.layer {
+		if f.layerIndex[item.Root()] > c.layer {
 			continue
 		}
-		if last != nil && last.Value > item.Value && (hadNames(last) || hadNames(item)) {
+		if last != nil && last.Value > item.Value && (hadTemplate(last) || hadTemplate(item)) {
 			f.warn("the list is not sorted", "write the items without names, in a fragment for each value, or remove `$sort`",
 				c.node.Get(directives.KeySort).Label(""), last.Label("comes first"), item.Label("belongs before it"))
 			return
@@ -143,22 +148,22 @@ func (f *filled) sorted(list *yamltree.Node, c claim) {
 	}
 }
 
-// leftEmpty warns of the last `$unset` in a map that has no key.
-func (f *filled) leftEmpty(n *yamltree.Node, claims []claim) {
+// checkLeftEmpty warns if `$unset` has removed all keys of the map n. The warning points at the last `$unset`.
+func (f *rechecker) checkLeftEmpty(n *yamltree.Node, rechecks []recheck) {
 	if len(n.Entries) > 0 {
 		return
 	}
 	var unset *yamltree.Node
-	for _, c := range claims {
-		site{node: c.node}.walk(func(s site) {
+	for _, c := range rechecks {
+		docValue{node: c.node}.walk(func(s docValue) {
 			if len(s.path) == 1 && directives.IsUnset(s.node) {
 				unset = s.node
 			}
 		})
 	}
 	if unset != nil {
-		f.found = append(f.found, warning(render.CodeLeftEmpty,
-			"this `$unset` leaves the empty map `config."+claims[0].at.pattern.String()+"`",
+		f.warnings = append(f.warnings, warning(render.CodeLeftEmpty,
+			"this `$unset` leaves the empty map `config."+rechecks[0].state.pattern.String()+"`",
 			"`$unset` the whole map, or move this to a fragment for the cells in which the map has other keys",
 			unset.Label("")))
 	}

@@ -13,42 +13,47 @@ import (
 	"tailor/render"
 )
 
-// finding is a question about a place in a file, named by the code of its warning.
-type finding struct {
+// effectKey identifies one question of the form "does this directive have an effect?" by the code of the possible
+// warning and the span that the warning would point at.
+type effectKey struct {
 	code diag.Code
 	at   source.Span
 }
 
-// effect is what the cells have answered to a finding. A directive is reported only if it acts in no cell. If several
-// images include a file, its directives count once.
+// effect accumulates, over all cells, the answer for one effectKey. A directive is reported only if it has no effect in
+// any cell. Images that include the same file share the effects of its directives.
 type effect struct {
-	acts    bool             // in some cell
-	alone   bool             // it met no earlier value in some cell
-	warning *diag.Diagnostic // of a cell in which it did not act
+	effective    bool             // the directive has an effect in some cell
+	lackedTarget bool             // it had no inherited value in some cell; always set for `$force`
+	warning      *diag.Diagnostic // from a cell in which it had no effect
 }
 
-func (l *Linter) effect(q finding) *effect {
+// effectOf returns the effect for q, and creates it if needed.
+func (l *Linter) effectOf(q effectKey) *effect {
 	if l.effects[q] == nil {
 		l.effects[q] = &effect{}
 	}
 	return l.effects[q]
 }
 
-func (e *effect) isIdle() bool { return e != nil && e.warning != nil && !e.acts }
+// isIdle reports whether e has a warning and no cell in which the directive has an effect. e may be nil.
+func (e *effect) isIdle() bool { return e != nil && e.warning != nil && !e.effective }
 
-// note remembers whether a directive has an effect in a cell. The warning is reported if it has none in any cell.
-func (l *Linter) note(acts bool, code diag.Code, n *yamltree.Node, message, help string) {
-	if acts {
-		l.effect(finding{code, n.Span}).acts = true
+// recordEffect records whether the directive n has an effect in one cell. If it has none in any cell, a warning with
+// code, message and help is reported.
+func (l *Linter) recordEffect(effective bool, code diag.Code, n *yamltree.Node, message, help string) {
+	if effective {
+		l.effectOf(effectKey{code, n.Span}).effective = true
 	} else {
-		l.keep(warning(code, message, help, n.Label("")))
+		l.deferWarning(warning(code, message, help, n.Label("")))
 	}
 }
 
-// keep remembers the warning about a directive without an effect. Cells can give different ones: it keeps the one that
-// says most, so that the result does not depend on the order of the cells.
-func (l *Linter) keep(d diag.Diagnostic) {
-	e := l.effect(finding{d.Code, d.Primary().Span})
+// deferWarning stores d for [Linter.reportIdle], which reports it unless the directive has an effect in some cell. Of
+// several warnings with the same code and span, it keeps the most informative one, so that the result does not depend
+// on the order of the cells.
+func (l *Linter) deferWarning(d diag.Diagnostic) {
+	e := l.effectOf(effectKey{d.Code, d.Primary().Span})
 	if other := e.warning; other == nil || cmp.Or(
 		int(d.Severity)-int(other.Severity),
 		len(other.Notes)-len(d.Notes),
@@ -60,17 +65,17 @@ func (l *Linter) keep(d diag.Diagnostic) {
 	}
 }
 
-// reportIdle reports the directives without an effect in any cell, also in cells of other images that include the same
-// file.
+// reportIdle reports the deferred warnings of the directives that have no effect in any cell. For a directive in an
+// included file it also merges the images outside the plan, which may include the same file.
 func (l *Linter) reportIdle() {
 	others := New(l.w, &render.Plan{})
-	areKnown := sync.OnceValue(func() bool { return l.plan.ObserveOthers(others.look) })
+	othersMerge := sync.OnceValue(func() bool { return l.plan.ObserveOthers(others.observeMerge) })
 	for key, e := range l.effects {
 		if e.isIdle() && len(e.warning.Primary().Via) > 0 {
-			e.acts = !areKnown() || others.effect(key).acts
+			e.effective = !othersMerge() || others.effectOf(key).effective
 		}
 	}
-	l.joinCauses()
+	l.foldFollowUps()
 	for _, e := range l.effects {
 		if e.isIdle() {
 			l.report.Add(*e.warning)
@@ -78,13 +83,14 @@ func (l *Linter) reportIdle() {
 	}
 }
 
-// joinCauses makes one warning of two about the same directive. The second becomes a note.
-func (l *Linter) joinCauses() {
+// foldFollowUps combines two deferred warnings about the same directive, of which one follows from the other. The
+// follow-up becomes a note of its cause.
+func (l *Linter) foldFollowUps() {
 	causes := map[diag.Code]diag.Code{
 		render.CodeLeftEmpty: render.CodeIdleUnset, render.CodeAfterFill: render.CodeRemoveUnmatched,
 	}
 	for key, e := range l.effects {
-		if other := l.effects[finding{causes[key.code], key.at}]; e.isIdle() && other.isIdle() {
+		if other := l.effects[effectKey{causes[key.code], key.at}]; e.isIdle() && other.isIdle() {
 			cause, d := other.warning, e.warning
 			cause.Notes, cause.Labels = append(slices.Clip(cause.Notes), d.Message), append(cause.Labels, d.Labels[1:]...)
 			e.warning = nil
@@ -92,12 +98,12 @@ func (l *Linter) joinCauses() {
 	}
 }
 
-// anchors adds the errors about anchors in cells that were not selected. If an anchor matches in no cell, every run
-// fails.
-func (l *Linter) anchors(faults []directives.Fault) {
+// deferAnchorFaults defers the faults about `$insert` anchors, which come from cells that were not selected. So an
+// anchor that matches in no cell fails every run, whatever the selection.
+func (l *Linter) deferAnchorFaults(faults []directives.Fault) {
 	for _, f := range faults {
 		if f.Code == directives.CodeAnchor {
-			l.keep(f.Diagnostic)
+			l.deferWarning(f.Diagnostic)
 		}
 	}
 }

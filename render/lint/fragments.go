@@ -15,7 +15,8 @@ import (
 	"tailor/render"
 )
 
-// neverApplies warns of fragments that apply to no cell, because the selectors drop all of them.
+// neverApplies warns of fragments that apply to no cell, because the selectors exclude all of their cells. It also
+// reports the warnings about the selectors themselves.
 func (l *Linter) neverApplies(img *render.Image) {
 	l.report.Add(img.Warnings()...)
 	if img.Node().Get("selectors").IsNull() {
@@ -37,27 +38,27 @@ func (l *Linter) neverApplies(img *render.Image) {
 	}
 }
 
-// IdleConfigs returns the key `config` of each fragment of an image that does not change any config. All configs are
-// the same without all of these fragments.
+// IdleConfigs returns the `config` key of each fragment of img that does not change any config. These fragments can all
+// be removed together without changing a config.
 func IdleConfigs(plan *render.Plan, img *render.Image) []*yamltree.Key {
 	return idle.Configs(plan.Workspace().Context(), img.Merger(), img.Fragments, plan.AllCells(img))
 }
 
-// idleConfigs warns of fragments whose `config` changes nothing. It leaves out files with another warning, which may
-// say why.
+// idleConfigs warns of fragments whose `config` changes nothing. It skips files that already have a warning, which may
+// explain why.
 func (l *Linter) idleConfigs() {
-	known := map[*source.File]bool{}
+	hasWarning := map[*source.File]bool{}
 	for _, d := range l.report.All() {
 		for _, l := range d.Labels {
-			known[l.Span.File] = true
+			hasWarning[l.Span.File] = true
 			for _, include := range l.Via {
-				known[include.File] = true
+				hasWarning[include.File] = true
 			}
 		}
 	}
 	for _, img := range l.plan.Images() {
 		for _, key := range IdleConfigs(l.plan, img) {
-			if !known[key.Span.File] {
+			if !hasWarning[key.Span.File] {
 				l.report.Add(warning(render.CodeIdleConfig, "this `config` changes nothing: every cell is the same without it",
 					"remove it, or write what should differ", diag.Label{Span: key.Span}))
 			}
@@ -76,7 +77,7 @@ func (l *Linter) featureWithoutFile(img *render.Image) {
 	}
 	for _, item := range img.Node().Get("features").List() {
 		if !hasFile[item.Value] {
-			help := diag.Suggest(item.Value, l.affordable(names),
+			help := diag.Suggest(item.Value, l.withinSuggestionBudget(names),
 				"create `by-feature/"+item.Value+".yaml`, or remove it from the list")
 			message := "the feature `" + item.Value + "` has no fragment"
 			l.report.Add(warning(render.CodeFeatureWithoutFile, message, help, item.Label("")))
@@ -84,10 +85,10 @@ func (l *Linter) featureWithoutFile(img *render.Image) {
 	}
 }
 
-// rootFragments warns of a directory of fragments beside tailor.yaml, if no image is there and none includes its files.
-// All images must be loaded.
+// rootFragments warns of a fragment directory such as `by-edition` beside tailor.yaml, if no image is defined there and
+// none includes its files. All images must be loaded.
 func (l *Linter) rootFragments() {
-	owners := map[string]string{} // from the name of such a directory to that of an image with the axis
+	owners := map[string]string{} // maps `by-AXIS` to the directory of the first image with that axis
 	for _, img := range slices.Backward(l.w.Images) {
 		if img.Dir == "." {
 			return
@@ -97,7 +98,7 @@ func (l *Linter) rootFragments() {
 		}
 	}
 	if _, err := l.w.Stat(layout.Image); err == nil {
-		return // they belong to an image that is no member
+		return // the fragments belong to an image that is not a member of the workspace
 	}
 	for dir, owner := range owners {
 		files, _ := fs.Glob(l.w.FS, dir+"/*.yaml") // the name of an axis has no wildcards

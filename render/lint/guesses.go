@@ -15,9 +15,9 @@ import (
 	"tailor/render"
 )
 
-// namesakes warns of two items of different files that stand for one thing, such as a user. Other tools would merge
-// them.
-func (l *Linter) namesakes(p directives.Place, _ []*facts) {
+// checkUniqueKeys warns of two unequal items from different files that share the list's unique key, such as two users
+// with the same name. Other tools would merge them.
+func (l *Linter) checkUniqueKeys(p directives.Place, _ []*facts) {
 	key := ic.UniqueKey(strings.TrimPrefix(p.Path(), "config."))
 	if key == "" {
 		return
@@ -37,7 +37,8 @@ func (l *Linter) namesakes(p directives.Place, _ []*facts) {
 	}
 }
 
-// negatedItems warns of `-vim` and `!vim` in a list of names that has `vim`.
+// negatedItems warns of an item such as `-vim` or `!vim` in a list of names that also has `vim`. It was probably meant
+// to remove `vim`.
 func (l *Linter) negatedItems(p directives.Place, all []*facts) {
 	for _, f := range all {
 		for _, n := range f.negations {
@@ -50,13 +51,15 @@ func (l *Linter) negatedItems(p directives.Place, all []*facts) {
 	}
 }
 
-// findForeignName finds a name as helm, Jinja, make or a shell write it, in a text that is one word.
-var findForeignName = sync.OnceValue(func() *regexp.Regexp {
+// foreignVarPattern matches a one-word text with a variable in the syntax of helm, Jinja, make or a shell: `{{ name
+// }}`, `$(name)` or `$name`. Group 1 is the whole variable, and one of the groups 2 to 4 is its name.
+var foreignVarPattern = sync.OnceValue(func() *regexp.Regexp {
 	return regexp.MustCompile(`^[^\s$]*?(\{\{-? *(?:\w*\.)*(\w+) *(?:\|[^}]*)?-?}}|\$\((\w+)\)|\$(\w+))(?:\S|\{\{.*}})*$`)
 })
 
-// foreignNames warns of an axis or a param that is written as for another tool, and of a key such as `install+`.
-func (l *Linter) foreignNames(img *render.Image, doc *yamltree.Node) {
+// checkForeignVars warns of a reference to an axis or a param in another tool's syntax, such as `$(arch)`, and of a key
+// such as `install+`.
+func (l *Linter) checkForeignVars(img *render.Image, doc *yamltree.Node) {
 	isName := func(name string) bool {
 		return slices.Contains(img.Matrix.AxisNames(), name) || l.w.Params().Get(name) != nil ||
 			img.Node().Get("params").Get(name) != nil || doc.Get("params").Get(name) != nil
@@ -66,13 +69,13 @@ func (l *Linter) foreignNames(img *render.Image, doc *yamltree.Node) {
 			if key, ok := strings.CutSuffix(e.Key.Name, "+"); ok && e.Value.Kind == yamltree.List &&
 				e.Key.Style == yamltree.Plain && matrix.ValidName(key) {
 				l.report.Add(warning(render.CodeForeignOperator, "`"+e.Key.Name+"` goes into the config as a key",
-					"write `"+key+":`, because lists are joined anyway; or quote it to mean the key", in(n, e.Key.Span)))
+					"write `"+key+":`, because lists are joined anyway; or quote it to mean the key", labelAt(n, e.Key.Span)))
 			}
 		}
 		if !strings.Contains(n.Value, "{{") && strings.Count(n.Value, "$") == strings.Count(n.Value, "${") {
 			return
 		}
-		if m := findForeignName().FindStringSubmatch(n.Value); m != nil && n.Style != yamltree.SingleQuoted {
+		if m := foreignVarPattern().FindStringSubmatch(n.Value); m != nil && n.Style != yamltree.SingleQuoted {
 			if name := m[2] + m[3] + m[4]; isName(name) || strings.Contains(m[1], ".Values.") {
 				l.report.Add(warning(render.CodeForeignOperator, "`"+m[1]+"` goes into the config as a text",
 					"write `${"+name+"}` for an axis or a param, or single quotes to mean the text", n.Label("")))
@@ -81,7 +84,7 @@ func (l *Linter) foreignNames(img *render.Image, doc *yamltree.Node) {
 	})
 }
 
-// conflictMarkers warns of a merge conflict in a file that is included as a text.
+// conflictMarkers warns of unresolved merge conflicts in the files that img includes with `$text`.
 func (l *Linter) conflictMarkers(img *render.Image) {
 	_, texts := img.Included()
 	for _, name := range texts {

@@ -17,12 +17,12 @@ func (l *Linter) foreignOperator(n *yamltree.Node) {
 	}
 	var help string
 	switch end := strings.IndexAny(n.Value, " :"); {
-	case inPlaceOfSpruce(n.Value) != "":
-		help = "use `" + inPlaceOfSpruce(n.Value) + "` instead, or quote it to mean the text"
+	case spruceEquivalent(n.Value) != "":
+		help = "use `" + spruceEquivalent(n.Value) + "` instead, or quote it to mean the text"
 	case n.Value[0] == '$' && isTypo(n.Value, directives.KeyUnset),
 		slices.Contains([]string{"$delete", directives.KeyRemove, "$reset"}, n.Value):
 		help = "did you mean `$unset`? Quote it to mean the text"
-	case end > 0 && isDirective(n.Value[:end]):
+	case end > 0 && isDirectiveName(n.Value[:end]):
 		help = "a directive is a key: write `{ " + n.Value[:end] + ": ... }`, or quote it to mean the text"
 	default:
 		return
@@ -30,13 +30,14 @@ func (l *Linter) foreignOperator(n *yamltree.Node) {
 	l.report.Add(warning(render.CodeForeignOperator, "`"+n.Value+"` goes into the config as a text", help, n.Label("")))
 }
 
-// inPlaceOfSpruce returns what does the job of an operator of spruce, or "" for any other text.
-func inPlaceOfSpruce(text string) string {
+// spruceEquivalent returns tailor's equivalent of a spruce operator, such as `$unset` for `(( prune ))`. It returns ""
+// for any other text.
+func spruceEquivalent(text string) string {
 	name, _, _ := strings.Cut(strings.Trim(text, "() "), " ")
 	switch {
 	case !strings.HasPrefix(text, "((") || !strings.HasSuffix(text, "))"):
 		return ""
-	case isDirective("$" + name):
+	case isDirectiveName("$" + name):
 		return "$" + name
 	}
 	return map[string]string{
@@ -46,21 +47,21 @@ func inPlaceOfSpruce(text string) string {
 	}[name]
 }
 
-// isDirective reports whether a directive has a name.
-func isDirective(name string) bool {
+// isDirectiveName reports whether name, such as "$set", is the name of a directive.
+func isDirectiveName(name string) bool {
 	return slices.ContainsFunc(directives.Table(), func(d directives.Directive) bool { return d.Name == name })
 }
 
-// missingDollar warns of a map such as `{ set: x }` that replaces a default scalar. Without `$default` it is a
-// conflict.
+// missingDollar warns of a map such as `{ set: x }`, probably meant as `{ $set: x }`, that overrides a `$default`
+// scalar. Over a plain scalar the merge reports a conflict itself.
 func (l *Linter) missingDollar(p directives.Place, all []*facts) {
 	n := p.Value()
 	isLost := func(f *facts) bool { return f.hasDefault && f.node.Kind == yamltree.Scalar }
 	if n == nil || len(n.Entries) != 1 || !slices.ContainsFunc(all, isLost) {
 		return
 	}
-	if key := n.Entries[0].Key; isDirective("$"+key.Name) && key.Style == yamltree.Plain {
+	if key := n.Entries[0].Key; isDirectiveName("$"+key.Name) && key.Style == yamltree.Plain {
 		l.report.Add(warning(render.CodeForeignOperator, "`"+key.Name+"` goes into the config as a key",
-			"did you mean `$"+key.Name+"`? Quote it to mean the key", in(n, key.Span)))
+			"did you mean `$"+key.Name+"`? Quote it to mean the key", labelAt(n, key.Span)))
 	}
 }

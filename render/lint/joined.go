@@ -20,12 +20,13 @@ func (l *Linter) joinedKey(e yamltree.Entry) {
 	}
 }
 
-// noBreakSpace warns of a no-break space, as web pages have them, before a key or after what was meant to be one.
+// noBreakSpace warns of a no-break space (U+00A0), often pasted from a web page, at the start of a key or a value, or
+// after a `-` or `key:`.
 func (l *Linter) noBreakSpace(n *yamltree.Node) {
 	const space = "\u00a0"
 	warn := func(at source.Span) {
 		l.report.Add(warning(render.CodeJoinedKey, "YAML takes a no-break space (U+00A0) for a letter",
-			"replace it by a space, or quote the text", in(n, at)))
+			"replace it by a space, or quote the text", labelAt(n, at)))
 	}
 	if first, _, ok := strings.Cut(n.Span.Text(), space); n.Kind == yamltree.Scalar && ok && n.Style != yamltree.Whole &&
 		!strings.ContainsAny(first, " \"'|>") && (first == "" || first == "-" || strings.HasSuffix(first, ":")) {
@@ -38,7 +39,8 @@ func (l *Linter) noBreakSpace(n *yamltree.Node) {
 	}
 }
 
-// joinedItem warns of a list item that is indented deeper than the item before. YAML takes it for a part of its text.
+// joinedItem warns of a list item that is indented deeper than the item before. YAML reads it as a continuation of the
+// previous item's text.
 func (l *Linter) joinedItem(n *yamltree.Node) {
 	text := n.Span.Text()
 	if !strings.Contains(n.Value, " - ") || n.Style == yamltree.Whole || strings.IndexAny(text, `"'|>!&`) == 0 {
@@ -49,13 +51,13 @@ func (l *Linter) joinedItem(n *yamltree.Node) {
 		if rest := strings.TrimLeft(text, " "); strings.HasPrefix(rest, "- ") {
 			l.report.Add(warning(render.CodeJoinedItem, "this line continues the text of the item above",
 				"align the `-` with the one above, or quote the text if the `-` belongs to it",
-				in(n, n.Span.File.Span(n.Span.End-len(rest), n.Span.End))))
+				labelAt(n, n.Span.File.Span(n.Span.End-len(rest), n.Span.End))))
 			return
 		}
 	}
 }
 
-// bareWords returns the lines of a text without quotes, if each is one word. Otherwise it returns nil.
+// bareWords returns the lines of the unquoted scalar n if each line is a single word, and otherwise nil.
 func bareWords(n *yamltree.Node) []string {
 	text := n.Span.Text()
 	if n.Kind != yamltree.Scalar || n.Style == yamltree.Whole || strings.IndexAny(text, `"'|>!&`) == 0 {
@@ -67,7 +69,8 @@ func bareWords(n *yamltree.Node) []string {
 	return nil
 }
 
-// missingDash warns of an item with one word on each of its lines.
+// missingDash warns of an item that spans several lines with one word on each. These were probably meant as separate
+// items.
 func (l *Linter) missingDash(item *yamltree.Node) {
 	if item.Kind != yamltree.Scalar || !strings.Contains(item.Span.Text(), "\n") {
 		return
@@ -79,7 +82,8 @@ func (l *Linter) missingDash(item *yamltree.Node) {
 	}
 }
 
-// joinedChild warns of `-item` or `key:value` on the line below a key. Without the space, each is a text.
+// joinedChild warns of `-item` or `key:value` on the line below a key. Without the space after `-` or `:`, YAML reads
+// it as a string.
 func (l *Linter) joinedChild(e yamltree.Entry) {
 	key, at := e.Key.Span, e.Value.Span
 	if e.Value.Kind != yamltree.Scalar || key.File != at.File || at.Start <= key.End ||

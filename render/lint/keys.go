@@ -11,8 +11,8 @@ import (
 	"tailor/render"
 )
 
-// keyChecker checks the configs of one image. The linter has one for each processor, because a checker is fastest
-// when it gets neighboring cells.
+// keyChecker checks the configs of one image. The linter pools them, one for each processor, because a checker skips
+// what a config shares with the previous one and so is fastest on neighboring cells.
 type keyChecker struct {
 	keycheck.Checker
 
@@ -28,22 +28,24 @@ func (l *Linter) checkKeys(r render.Rendering) {
 	}
 	defer l.checkers.Put(c)
 	for _, m := range c.Check(r.Config) {
-		// Warnings are reported only if all configs pass their schemas, so a schema that knows the place accepts it.
+		// Warnings are reported only if all configs pass their schemas, so a schema that defines this path has accepted
+		// the key or value.
 		if hasKey, hasValues := img.SchemaDefines(m.At); hasValues || hasKey && m.Code != keycheck.CodeValue {
 			continue
 		}
 		if m.Code != keycheck.CodeKey {
-			m.Labels = append(m.Labels, paramOf(r, m.Value)...)
+			m.Labels = append(m.Labels, paramLabel(r, m.Value)...)
 		}
-		l.warnOfConfig(m.Diagnostic, m.Value)
+		l.addConfigWarning(m.Diagnostic, m.Value)
 	}
 }
 
-// paramOf returns a label for the param that a scalar has its whole text from, if there is one.
-func paramOf(r render.Rendering, n *yamltree.Node) []diag.Label {
+// paramLabel returns a label at the value of the param if the scalar n is written as exactly one `${param}`, and
+// otherwise nil.
+func paramLabel(r render.Rendering, n *yamltree.Node) []diag.Label {
 	written := strings.Trim(n.Span.Text(), `"'`)
 	names := template.Names(written)
-	if n.Kind == yamltree.Scalar && len(names) == 1 && template.Of(names[0]) == written {
+	if n.Kind == yamltree.Scalar && len(names) == 1 && template.Ref(names[0]) == written {
 		if param := r.Names().Params.Get(names[0]); param != nil && !param.Span.IsZero() {
 			return []diag.Label{directives.Visible(param).Label("the value comes from here")}
 		}

@@ -10,23 +10,23 @@ import (
 	"tailor/render"
 )
 
-// levels warns of the keys of a document that end up at another level of the config than they were meant for.
-func (l *Linter) levels(img *render.Image, doc *yamltree.Node) {
+// checkKeyLevels warns of keys in doc that end up at the wrong nesting level of the config.
+func (l *Linter) checkKeyLevels(img *render.Image, doc *yamltree.Node) {
 	if doc.Get("config") == nil {
 		return
 	}
-	site{node: doc}.walk(func(s site) {
+	docValue{node: doc}.walk(func(s docValue) {
 		for _, e := range s.node.Entries {
 			if help := l.levelHelp(img, s, e); help != "" {
 				l.report.Add(warning(render.CodeWrongLevel, "this makes the key `"+s.path.Key(e.Key.Name).String()+"`", help,
-					in(s.node, e.Key.Span)))
+					labelAt(s.node, e.Key.Span)))
 			}
 		}
 	})
 }
 
-// levelHelp says where an entry of a map belongs. It returns "" if the entry seems to be in its place.
-func (l *Linter) levelHelp(img *render.Image, s site, e yamltree.Entry) string {
+// levelHelp explains where e, an entry of the map s, belongs. It returns "" if e seems to be at the right level.
+func (l *Linter) levelHelp(img *render.Image, s docValue, e yamltree.Entry) string {
 	if len(s.path) == 0 || e.Key.Style != yamltree.Plain {
 		return ""
 	}
@@ -37,19 +37,20 @@ func (l *Linter) levelHelp(img *render.Image, s site, e yamltree.Entry) string {
 		return "remove this `" + name + ":` and keep what is below it: it already stands inside `" + name + "`"
 	case len(s.path) == 1 && settingHelp(e) != "":
 		return settingHelp(e)
-	case strings.Contains(name, ".") && !isEdit(e.Value): // an edit gets a warning that it meets nothing
+	case strings.Contains(name, ".") && !isEdit(e.Value): // a directive is reported for its missing target instead
 		meant := s.path
 		for key := range strings.SplitSeq(name, ".") {
 			meant = meant.Key(key)
 		}
-		if l.outline(img).other(meant, e.Value) != nil {
+		if l.outlineOf(img).fromOtherFile(meant, e.Value) != nil {
 			return "a dot makes no level: write each key of `" + name + "` on its own line, indented"
 		}
 	}
 	return ""
 }
 
-// isSetting reports whether an entry has the name and the shape of a key that stands beside `config`.
+// isSetting reports whether e has the name and the shape of one of tailor's own keys, such as `outputs`, which belong
+// beside `config`.
 func isSetting(e yamltree.Entry) bool {
 	v := directives.Visible(e.Value)
 	switch e.Key.Name {

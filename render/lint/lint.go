@@ -6,7 +6,7 @@
 //	linter.Check(report)
 //
 // Each lint is a row of the table in table.go. Lints look at all cells of the selected images, also at those that are
-// not selected: a directive may have an effect in only one of them. Those about finished configs see only the selected
+// not selected: a directive may have an effect in only one of them. Lints of finished configs see only the selected
 // cells.
 package lint
 
@@ -25,47 +25,48 @@ import (
 
 // Linter checks the images of a plan.
 type Linter struct {
-	w         *render.Workspace
-	plan      *render.Plan
-	lints     []lint
-	report    *diag.Report
-	compared  int // see affords
-	outlines  map[*render.Image]*outline
-	hasClaims atomic.Bool
-	checkers  sync.Pool // of *keyChecker
+	w           *render.Workspace
+	plan        *render.Plan
+	lints       []lint
+	report      *diag.Report
+	comparisons int                        // spent from the suggestion budget so far
+	outlines    map[*render.Image]*outline // cache of [Linter.outlineOf]
+	hasRechecks atomic.Bool                // rechecks is not empty; read without mu
+	checkers    sync.Pool                  // of *keyChecker
 
-	mu       sync.Mutex // look holds it
-	effects  map[finding]*effect
-	places   map[string]*place
-	current  []*facts                       // of the merge that look is called for
-	lists    int                            // the number of the current list, see itemClass
-	pairs    map[[2]*yamltree.Node]bool     // repeated items that were reported, and their first ones
-	keyed    map[source.Span]string         // items that were merged onto a list by one key, and that key
-	erased   map[source.Span]*yamltree.Node // nulls without text, and a value that each overrides
-	claims   map[*directives.Layer][]claim
-	removals map[*yamltree.Node]*removal // by the value of each `$remove` with an item that has not matched so far
+	mu               sync.Mutex // guards the fields below while the plan is rendered
+	effects          map[effectKey]*effect
+	paths            map[string]*pathState          // by merge path
+	factsBuf         []*facts                       // reused for the result of factsAt
+	listID           int                            // identifies the list being scanned, see itemClass
+	reportedRepeats  map[[2]*yamltree.Node]bool     // each repeated item with its first occurrence
+	mergeKeyOf       map[source.Span]string         // for each item merged by a single key, that key
+	overriddenByNull map[source.Span]*yamltree.Node // by the span of the implicit null
+	rechecks         map[*directives.Layer][]recheck
+	removals         map[*yamltree.Node]*removeTargets // by the list of each `$remove` with an item unmatched so far
 
-	ofConfigs map[configWarningID]configWarning
-	undone    map[undoneID]*undoneItem
-	listFiles map[string][]*yamltree.Node // the names in files of packages, by path
+	configWarnings map[configWarningID]configWarning
+	undone         map[undoneID]*undoneItem
+	listFiles      map[string][]*yamltree.Node // cache of readListFile, by path
 }
 
-// New makes a Linter. It watches the merge while the plan is rendered, after the observer that the plan has already.
+// New returns a Linter for plan. It hooks into plan.Observe and plan.Inspect, after any hooks that are already set, so
+// call it before the plan is rendered.
 func New(w *render.Workspace, plan *render.Plan) *Linter {
 	l := &Linter{
-		w: w, plan: plan, lints: lints(), report: &diag.Report{}, effects: map[finding]*effect{},
-		places: map[string]*place{}, pairs: map[[2]*yamltree.Node]bool{},
-		keyed: map[source.Span]string{}, erased: map[source.Span]*yamltree.Node{},
-		claims: map[*directives.Layer][]claim{}, outlines: map[*render.Image]*outline{},
-		removals: map[*yamltree.Node]*removal{}, ofConfigs: map[configWarningID]configWarning{},
+		w: w, plan: plan, lints: lints(), report: &diag.Report{}, effects: map[effectKey]*effect{},
+		paths: map[string]*pathState{}, reportedRepeats: map[[2]*yamltree.Node]bool{},
+		mergeKeyOf: map[source.Span]string{}, overriddenByNull: map[source.Span]*yamltree.Node{},
+		rechecks: map[*directives.Layer][]recheck{}, outlines: map[*render.Image]*outline{},
+		removals: map[*yamltree.Node]*removeTargets{}, configWarnings: map[configWarningID]configWarning{},
 		undone: map[undoneID]*undoneItem{}, listFiles: map[string][]*yamltree.Node{},
 	}
-	plan.Observe, plan.Inspect = both(plan.Observe, l.look), both(plan.Inspect, l.inspect)
+	plan.Observe, plan.Inspect = chainHooks(plan.Observe, l.observeMerge), chainHooks(plan.Inspect, l.inspectConfig)
 	return l
 }
 
-// both returns a function that calls two others. The first may be nil.
-func both[T any](first, second func(T)) func(T) {
+// chainHooks returns a function that calls first and then second. first may be nil.
+func chainHooks[T any](first, second func(T)) func(T) {
 	if first == nil {
 		return second
 	}
@@ -75,17 +76,17 @@ func both[T any](first, second func(T)) func(T) {
 	}
 }
 
-// Check adds the findings to a report. The plan must be rendered without errors. For a shard it adds only errors: the
-// warnings are for a run with all cells. A nil report stands for that of the workspace.
+// Check adds the findings to report, or to the workspace's report if report is nil. The plan must have been rendered
+// without errors. For a shard, Check adds only errors, because the warnings need a run with all cells.
 func (l *Linter) Check(report *diag.Report) {
 	report = cmp.Or(report, l.w.Report())
-	l.anchors(l.plan.ObserveRest())
+	l.deferAnchorFaults(l.plan.ObserveRest())
 	if !l.plan.Sharded() {
 		report.Merge(l.report)
 		l.report = report
 	}
 	for _, one := range l.lints {
-		if one.mayFail || !l.plan.Sharded() {
+		if one.mayError || !l.plan.Sharded() {
 			l.run(one)
 		}
 	}
@@ -94,7 +95,7 @@ func (l *Linter) Check(report *diag.Report) {
 	}
 }
 
-// run calls the functions of a lint that need no merge.
+// run calls the value, document, image and finish hooks of one lint.
 func (l *Linter) run(one lint) {
 	values := []*yamltree.Node{l.w.Params(), l.w.DefaultOutputs()}
 	for _, img := range l.plan.Images() {
@@ -115,7 +116,7 @@ func (l *Linter) run(one lint) {
 	}
 }
 
-// warning makes a warning. The first label is its primary place.
+// warning returns a diagnostic with the severity Warning. The first label is its primary location.
 func warning(code diag.Code, message, help string, labels ...diag.Label) diag.Diagnostic {
 	return diag.Diagnostic{Severity: diag.Warning, Code: code, Message: message, Help: help, Labels: labels}
 }

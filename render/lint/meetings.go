@@ -6,8 +6,8 @@ import (
 	"tailor/render"
 )
 
-// noteTargets remembers which directives and items meet an earlier value.
-func (l *Linter) noteTargets(p directives.Place, all []*facts) {
+// recordTargets records which contributions to p have a target, that is, an inherited value to override or edit.
+func (l *Linter) recordTargets(p directives.Place, all []*facts) {
 	lastDefault := -1 // `$set`, `$replace` and `$unset` also outrank later defaults
 	for i, f := range all {
 		if f.hasDefault {
@@ -16,41 +16,42 @@ func (l *Linter) noteTargets(p directives.Place, all []*facts) {
 	}
 	for i, f := range all {
 		if f.forces {
-			l.noteForce(f.of.Node, len(all) > 1)
+			l.recordForce(f.contribution.Node, len(all) > 1)
 		}
-		if f.met {
+		if f.hasTarget {
 			continue
 		}
-		q := finding{render.CodeNoTarget, f.node.Span}
-		f.met = i > 0 || f.displaces && i < lastDefault
+		q := effectKey{render.CodeNoTarget, f.node.Span}
+		f.hasTarget = i > 0 || f.displaces && i < lastDefault
 		if directives.IsUnset(f.node) {
-			q.code, f.met = render.CodeIdleUnset, i > 0 && !directives.IsUnset(all[i-1].node) || i < lastDefault
+			q.code, f.hasTarget = render.CodeIdleUnset, i > 0 && !directives.IsUnset(all[i-1].node) || i < lastDefault
 		}
-		if f.met {
-			l.effect(q).acts = true
-			l.noteKeyed(f, mergeKeys(p, f.node))
+		if f.hasTarget {
+			l.effectOf(q).effective = true
+			l.recordMergeKey(f, mergeKeys(p, f.node))
 		} else if isEdit(f.node) {
-			l.effect(q).alone = true
+			l.effectOf(q).lackedTarget = true
 		}
 	}
 }
 
-// noteForce remembers whether a `$force` meets another value, before or after it.
-func (l *Linter) noteForce(n *yamltree.Node, met bool) {
-	if q := (finding{render.CodeNoTarget, n.Span}); n.Get(directives.KeyForce) != nil {
-		l.effect(q).alone, l.effect(q).acts = true, l.effect(q).acts || met
+// recordForce records whether n, if it is a `$force`, has another value to override, in an earlier or a later layer.
+func (l *Linter) recordForce(n *yamltree.Node, hasTarget bool) {
+	if q := (effectKey{render.CodeNoTarget, n.Span}); n.Get(directives.KeyForce) != nil {
+		l.effectOf(q).lackedTarget, l.effectOf(q).effective = true, l.effectOf(q).effective || hasTarget
 	}
 }
 
-// noteKeyed remembers the items of a contribution that are merged by one key.
-func (l *Linter) noteKeyed(f *facts, keys []string) {
+// recordMergeKey records the key by which each item of f is merged, if keys has exactly one.
+func (l *Linter) recordMergeKey(f *facts, keys []string) {
 	for _, it := range f.items {
 		if len(keys) == 1 && (it.edit == "" || it.edit == directives.KeyMerge) {
-			l.keyed[it.node.Span] = keys[0]
+			l.mergeKeyOf[it.node.Span] = keys[0]
 		}
 	}
 }
 
+// isEdit reports whether n is a map of directives or an `$unset`, and not a plain value.
 func isEdit(n *yamltree.Node) bool { return directives.IsDirective(n) || directives.IsUnset(n) }
 
 // mergeKeys returns the keys by which the items of a contribution are merged, or nil.

@@ -9,12 +9,12 @@ import (
 	"tailor/render"
 )
 
-// idleSet warns of a `$set` to the value that is there already.
+// idleSet warns of a `$set` to the value that every cell inherits anyway.
 func (l *Linter) idleSet(e directives.Event, _ *facts) {
-	// It may change nothing because the value is forced, or was removed later.
+	// Skip a `$set` that changes nothing only because the value is forced, or is removed later.
 	if e.Directive == directives.KeySet && e.Holds {
 		changes := e.Before == nil || !yamltree.Equal(e.Before, e.After) || !yamltree.Equal(e.Before, directives.Body(e.Node))
-		l.note(changes, render.CodeIdleSet, directives.Visible(e.Node),
+		l.recordEffect(changes, render.CodeIdleSet, directives.Visible(e.Node),
 			"this `$set` changes nothing: every cell already has the value", "write the value without `$set`, or remove it")
 	}
 }
@@ -35,14 +35,14 @@ func (l *Linter) unorderedSet(p directives.Place, events []directives.Event) {
 	}
 	d := warning(render.CodeUnorderedSet, "two fragments of equal rank set `"+p.Path()+"`",
 		"write the value into a more specific fragment, or `$set` it in one of the two only",
-		by(last, "wins"), by(before, "loses"))
+		eventLabel(last, "wins"), eventLabel(before, "loses"))
 	d.Notes = []string{"neither is more specific, so the order of the axis values decides"}
 	l.report.Add(d)
 }
 
-// by makes a label that says what an event did.
-func by(e directives.Event, did string) diag.Label {
-	return directives.Visible(e.Node).Label(did + " (" + e.Layer.Reason + ")")
+// eventLabel returns a label at the value of e, with text and the reason why e's layer applies: "wins (edition=pro)".
+func eventLabel(e directives.Event, text string) diag.Label {
+	return directives.Visible(e.Node).Label(text + " (" + e.Layer.Reason + ")")
 }
 
 // defaultLost warns of a default list or map that another value replaces as a whole.
@@ -69,13 +69,13 @@ func (l *Linter) defaultLost(p directives.Place, events []directives.Event) {
 		help = "remove the `$default` to merge both lists, or `$replace` the list on purpose"
 	}
 	d := warning(render.CodeLostDefault, "the default "+kind.String()+" at `"+p.Path()+"` is replaced, not merged", help,
-		by(events[winner], "replaces it"), by(events[lost], "the default"))
+		eventLabel(events[winner], "replaces it"), eventLabel(events[lost], "the default"))
 	d.Path = p.Path()
 	l.report.Add(d)
 }
 
-// forcedStays warns of a `$set`, `$replace` or `$unset` that does not change a forced value.
-func (l *Linter) forcedStays(p directives.Place, events []directives.Event) {
+// checkForcedOverride warns of a `$set`, `$replace` or `$unset` that does not change a forced value.
+func (l *Linter) checkForcedOverride(p directives.Place, events []directives.Event) {
 	type value struct {
 		path string
 		at   diag.Label
@@ -84,7 +84,7 @@ func (l *Linter) forcedStays(p directives.Place, events []directives.Event) {
 	for _, e := range events {
 		for i := 0; e.Directive != "" && i < len(forced); i++ {
 			d := warning(render.CodeKeptForce, "`"+forced[i].path+"` keeps its forced value",
-				"remove the `$force`, or remove this value", by(e, "has no effect"), forced[i].at)
+				"remove the `$force`, or remove this value", eventLabel(e, "has no effect"), forced[i].at)
 			d.Path = forced[i].path
 			l.report.Add(d)
 		}

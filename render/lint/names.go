@@ -12,11 +12,11 @@ import (
 	"tailor/render"
 )
 
-// namesInKeys warns of each `${name}` in a key, if the name has a value.
+// namesInKeys warns of each `${name}` in a key if the name is defined, because keys are never filled in.
 func (l *Linter) namesInKeys(img *render.Image) {
-	defined, _ := l.params(img)
+	defined, _ := l.paramUsage(img)
 	known := append(img.Matrix.AxisNames(), "name", "arch", "slug")
-	for _, e := range paramsIn(l.w.Params()) {
+	for _, e := range paramEntries(l.w.Params()) {
 		known = append(known, e.Key.Name)
 	}
 	visit := func(n *yamltree.Node) {
@@ -25,7 +25,7 @@ func (l *Linter) namesInKeys(img *render.Image) {
 				if defined[name] != nil || slices.Contains(known, name) ||
 					e.Value.Via != nil && e.Value.Via.Params.Get(name) != nil {
 					l.report.Add(warning(render.CodeUnfilledName, "`${"+name+"}` in a key is not filled in",
-						"write the key out, in a fragment for each value", in(n, e.Key.Span)))
+						"write the key out, in a fragment for each value", labelAt(n, e.Key.Span)))
 				}
 			}
 		}
@@ -35,28 +35,30 @@ func (l *Linter) namesInKeys(img *render.Image) {
 	}
 }
 
-// scripts warns of names that a script sets itself or gets from its environment, and then uses with braces.
-func (l *Linter) scripts(_ *render.Image, doc *yamltree.Node) {
+// checkScriptVars warns of a `${name}` in a script that also assigns name or gets it from its environment. tailor fills
+// it in before the shell sees it.
+func (l *Linter) checkScriptVars(_ *render.Image, doc *yamltree.Node) {
 	doc.Walk(func(n *yamltree.Node) {
 		if n.Kind == yamltree.Scalar && template.Is(n.Span.Text()) && mayBeScript(n.Value) {
-			l.assignedNames(n)
+			l.checkAssignedVars(n)
 		}
 		if script, env := n.Get(ic.ScriptContentKey), n.Get(ic.ScriptEnvironmentKey); script != nil && env != nil {
 			for _, e := range env.Entries {
 				if template.Index(e.Value.Span.Text(), e.Key.Name) < 0 {
-					l.captured(script, e.Key.Name, 0, in(env, e.Key.Span))
+					l.warnCapturedVar(script, e.Key.Name, 0, labelAt(env, e.Key.Span))
 				}
 			}
 		}
 	})
 }
 
-// assignedNames finds the variables of a script in its source, where they have other offsets than in its value: the
-// nth occurrence of a word in one is the nth in the other.
-func (l *Linter) assignedNames(n *yamltree.Node) {
+// checkAssignedVars warns of the variables that the script n assigns and then uses as `${name}`. Offsets in n's value
+// differ from those in its source text, so it maps the nth occurrence of a word in the value to the nth in the source.
+func (l *Linter) checkAssignedVars(n *yamltree.Node) {
 	text, script, warned := n.Span.Text(), n.Value, map[string]bool{}
-	for _, name := range template.Names(text) { // not each of them is a name for a shell, and a part has filled in some
-		filler := strings.Repeat("_", len(template.Of(name)))
+	// mask them: not all are valid in a shell, and a part may have filled some in
+	for _, name := range template.Names(text) {
+		filler := strings.Repeat("_", len(template.Ref(name)))
 		text, script = template.Replace(text, name, filler), template.Replace(script, name, filler)
 	}
 	for _, a := range shell.Assignments(strings.ReplaceAll(script, template.Escape("${"), "_${")) {
@@ -66,10 +68,10 @@ func (l *Linter) assignedNames(n *yamltree.Node) {
 			continue
 		}
 		end := len(text) - len(pieces[nth+1])
-		handsOver := template.Index(n.Value[a.Start:a.End], a.Name) >= 0 ||
+		assignsParam := template.Index(n.Value[a.Start:a.End], a.Name) >= 0 ||
 			template.Index(strings.TrimLeft(n.Span.Text()[end:], `="'\`), a.Name) == 0 // as in `v=${v}`
-		if warned[a.Name] = !handsOver; !handsOver {
-			l.captured(n, a.Name, end, in(n, n.Span.File.Span(n.Span.Start+end-len(a.Name), n.Span.Start+end)))
+		if warned[a.Name] = !assignsParam; !assignsParam {
+			l.warnCapturedVar(n, a.Name, end, labelAt(n, n.Span.File.Span(n.Span.Start+end-len(a.Name), n.Span.Start+end)))
 		}
 	}
 }
@@ -84,16 +86,17 @@ func mayBeScript(text string) bool {
 	return false
 }
 
-// captured warns of the first `${name}` in a script after an offset. set is where the script gets the variable.
-func (l *Linter) captured(script *yamltree.Node, name string, offset int, set diag.Label) {
-	use := template.Of(name)
+// warnCapturedVar warns of the first `${name}` at or after offset in the source text of script, if there is one.
+// definition points at where the script gets its own variable of that name.
+func (l *Linter) warnCapturedVar(script *yamltree.Node, name string, offset int, definition diag.Label) {
+	use := template.Ref(name)
 	at := template.Index(script.Span.Text()[offset:], name)
 	if at < 0 {
 		return
 	}
 	at += script.Span.Start + offset
-	set.Text = "the variable of the script"
+	definition.Text = "the variable of the script"
 	l.report.Add(warning(render.CodeCapturedName, "tailor fills in `"+use+"`, but the script has its own `"+name+"`",
 		"write `$"+use+"` to leave it to the shell, or rename the variable",
-		in(script, script.Span.File.Span(at, at+len(use))), set))
+		labelAt(script, script.Span.File.Span(at, at+len(use))), definition))
 }

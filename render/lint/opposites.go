@@ -19,13 +19,13 @@ import (
 // mention is a package or a service in a list of a config.
 type mention struct {
 	name *yamltree.Node
-	// item is the item of the config that brings it: name itself, or the path of the file that lists it.
+	// item is the list item that brings name into the config: name itself, or the path of the file that lists it.
 	item *yamltree.Node
 }
 
-// opposites finds each item of a later file that Image Customizer undoes with one of an earlier file, such as a
-// package that it removes and then installs. Anywhere else in a merge, the later file would win.
-func (l *Linter) opposites(r render.Rendering) {
+// recordUndoneItems records each item of a later file that an item of an earlier file undoes, such as a package that
+// Image Customizer removes and then installs. This surprises, because everywhere else in a merge the later file wins.
+func (l *Linter) recordUndoneItems(r render.Rendering) {
 	for _, pair := range ic.Opposites {
 		section := pair.Section.In(r.Config)
 		if !hasItems(section, pair.First) || !hasItems(section, pair.Second) {
@@ -43,21 +43,22 @@ func (l *Linter) opposites(r render.Rendering) {
 			}
 		}
 		for name := range winners {
-			l.noteIfUndone(r.Cell, pair, undone[name], winners[name])
+			l.recordIfUndone(r.Cell, pair, undone[name], winners[name])
 		}
 	}
 }
 
+// hasItems reports whether section has items in the list at key, or names list files for it.
 func hasItems(section *yamltree.Node, key string) bool {
 	return len(section.Get(key).List()) > 0 || len(section.Get(key+ic.ListFilesSuffix).List()) > 0
 }
 
-// mentions returns the names in a list and in its files.
+// mentions returns the names in the list at key of section, and in the list files that section names for that key.
 func (l *Linter) mentions(r render.Rendering, section *yamltree.Node, key string) []mention {
 	all := make([]mention, 0, len(section.Get(key).List()))
 	for _, file := range section.Get(key + ic.ListFilesSuffix).List() {
 		if !path.IsAbs(file.Value) {
-			for _, name := range l.listFile(path.Join(r.Cell.Image.Dir, file.Value)) {
+			for _, name := range l.readListFile(path.Join(r.Cell.Image.Dir, file.Value)) {
 				all = append(all, mention{name, file})
 			}
 		}
@@ -68,8 +69,9 @@ func (l *Linter) mentions(r render.Rendering, section *yamltree.Node, key string
 	return slices.DeleteFunc(all, func(m mention) bool { return m.name.Value == "" })
 }
 
-// listFile returns the names in a file of packages. There are none if it cannot be read, as when it is generated later.
-func (l *Linter) listFile(name string) []*yamltree.Node {
+// readListFile returns the names in a package list file, and caches them. It returns nil if the file cannot be read, as
+// when it is generated later.
+func (l *Linter) readListFile(name string) []*yamltree.Node {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	names, ok := l.listFiles[name]
@@ -85,24 +87,25 @@ func (l *Linter) listFile(name string) []*yamltree.Node {
 	return names
 }
 
-// undoneID is the same for an undone item in all cells.
+// undoneID identifies an undoneItem across cells, so that it is reported once.
 type undoneID struct {
 	pair          ic.Opposite
 	name          string
 	loser, winner source.Span
-	layers        [2]*source.File // which differ if several include these items
+	layers        [2]*source.File // of loser and winner; several layers may include the same items
 }
 
-// undoneItem is an item that loses against one of an earlier file.
+// undoneItem is an item (loser) that an item of an earlier file (winner) undoes, because Image Customizer applies the
+// winner's list last.
 type undoneItem struct {
 	pair          ic.Opposite
 	loser, winner mention
-	around        *yamltree.Node // the map that has the loser's list, as it is written
+	parent        *yamltree.Node // the map in the source file that holds the loser's list
 }
 
-// noteIfUndone remembers a mention that loses, if it is merged after all that win. A file that has the name in both
-// lists means both, for example to reinstall a package.
-func (l *Linter) noteIfUndone(cell *render.Cell, pair ic.Opposite, losers, winners []mention) {
+// recordIfUndone records the last of losers if it is merged after all winners. A file that has the name in both lists
+// does so on purpose, for example to reinstall a package.
+func (l *Linter) recordIfUndone(cell *render.Cell, pair ic.Opposite, losers, winners []mention) {
 	byOrder := func(a, b mention) int { return compareOrder(cell, a.item, b.item) }
 	loser, winner := slices.MaxFunc(losers, byOrder), slices.MaxFunc(winners, byOrder)
 	if byOrder(loser, winner) <= 0 {
@@ -113,12 +116,12 @@ func (l *Linter) noteIfUndone(cell *render.Cell, pair ic.Opposite, losers, winne
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.undone[id] == nil {
-		around, _ := asWritten(cell, loser.item)
+		around, _ := findInSource(cell, loser.item)
 		l.undone[id] = &undoneItem{pair, loser, winner, cmp.Or(around, loser.item)}
 	}
 }
 
-// reportUndone warns of the undone items. Those of one list get the same help, which cures them all.
+// reportUndone warns of the undone items. The items of one list share a help that fixes all of them.
 func (l *Linter) reportUndone() {
 	type list struct {
 		pair   ic.Opposite
@@ -129,8 +132,8 @@ func (l *Linter) reportUndone() {
 	})
 	removals := map[list][]string{}
 	for _, u := range all {
-		at, written := list{u.pair, u.around.Span}, u.winner.name
-		if hadNames(written) { // `$remove` compares the items before their names are filled in
+		at, written := list{u.pair, u.parent.Span}, u.winner.name
+		if hadTemplate(written) { // `$remove` compares the items before their names are filled in
 			written = yamledit.String(strings.Trim(written.Span.Text(), `"'`))
 		}
 		if text := yamledit.Flow(written); u.winner.item == u.winner.name && !slices.Contains(removals[at], text) {
@@ -141,7 +144,7 @@ func (l *Linter) reportUndone() {
 		first, second := pastTense(u.pair.First), pastTense(u.pair.Second)
 		d := warning(render.CodeUndone,
 			"the "+u.pair.Noun+" `"+u.loser.name.Value+"` is "+first+", and then "+second+" again",
-			u.help(removals[list{u.pair, u.around.Span}]),
+			u.help(removals[list{u.pair, u.parent.Span}]),
 			u.loser.item.Label(first+" here"), u.winner.name.Label(second+" by this earlier file"))
 		d.Notes = []string{"Image Customizer always applies `" + u.pair.First + "` before `" + u.pair.Second + "`"}
 		l.report.Add(d)
@@ -150,24 +153,24 @@ func (l *Linter) reportUndone() {
 
 func pastTense(verb string) string { return strings.TrimSuffix(verb, "e") + "ed" }
 
-// help says how the later file takes some items out of the inherited list.
+// help explains how the loser's file can remove items from the inherited list that undoes them.
 func (u *undoneItem) help(items []string) string {
 	key := u.pair.Second
 	if u.winner.item != u.winner.name {
 		return "take `" + u.winner.name.Value + "` out of `" + u.winner.item.Value + "`, and `" + key +
 			"` it only in the cells that need it"
 	}
-	const mostRepeated = 5
-	removal, own := directives.KeyRemove+": ["+strings.Join(items, ", ")+"]", u.around.Get(key)
-	isIncluded := func(n *yamltree.Node) bool { return n.Span.File != u.around.Span.File }
+	const maxQuotedItems = 5
+	removal, existing := directives.KeyRemove+": ["+strings.Join(items, ", ")+"]", u.parent.Get(key)
+	isIncluded := func(n *yamltree.Node) bool { return n.Span.File != u.parent.Span.File }
 	switch {
-	case own == nil:
+	case existing == nil:
 		return "add `" + key + ": { " + removal + " }` beside `" + u.pair.First + "`"
-	case isEdit(own):
+	case isEdit(existing):
 		return "add `" + removal + "` to the directives of `" + key + "` in this file"
-	case len(own.Items) > mostRepeated || slices.ContainsFunc(own.Items, isIncluded):
+	case len(existing.Items) > maxQuotedItems || slices.ContainsFunc(existing.Items, isIncluded):
 		return "in this file, write `" + key + ": { " + removal + ", $append: LIST }`, where LIST is what `" + key +
 			"` has now"
 	}
-	return "in this file, write `" + key + ": { " + removal + ", $append: " + yamledit.Flow(own) + " }`"
+	return "in this file, write `" + key + ": { " + removal + ", $append: " + yamledit.Flow(existing) + " }`"
 }

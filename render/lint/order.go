@@ -20,20 +20,20 @@ func layerOf(cell *render.Cell, n *yamltree.Node) *render.Layer {
 	return nil
 }
 
-// compareOrder compares two values of a config by when they are merged. Within a layer, the parts of a `$use` come in
-// their order, and before the file that uses them.
+// compareOrder compares a and b, two values of cell's config, by merge order. Within a layer, the parts of a `$use`
+// come in their order, and before the file that uses them.
 func compareOrder(cell *render.Cell, a, b *yamltree.Node) int {
 	layer := layerOf(cell, a)
 	if other := layerOf(cell, b); layer != other || layer == nil {
 		return slices.Index(cell.Layers, layer) - slices.Index(cell.Layers, other)
 	}
-	x, y := usesOf(layer.Includes, a), usesOf(layer.Includes, b)
+	x, y := useChain(layer.Includes, a), useChain(layer.Includes, b)
 	shared := min(len(x), len(y))
 	return cmp.Or(slices.CompareFunc(x[:shared], y[:shared], source.Span.Compare), len(y)-len(x))
 }
 
-// usesOf returns the places of the `$use` directives that brought a value, the outermost first.
-func usesOf(includes []directives.Include, n *yamltree.Node) (sites []source.Span) {
+// useChain returns the spans of the `$use` directives through which n was included, the outermost first.
+func useChain(includes []directives.Include, n *yamltree.Node) (sites []source.Span) {
 	for _, in := range includes {
 		if !slices.Contains(n.Via.Sites(), in.Site) {
 			continue
@@ -41,26 +41,27 @@ func usesOf(includes []directives.Include, n *yamltree.Node) (sites []source.Spa
 		if in.Directive == directives.KeyUse {
 			sites = append(sites, in.Site)
 		}
-		return append(sites, usesOf(in.Includes, n)...)
+		return append(sites, useChain(in.Includes, n)...)
 	}
 	return nil
 }
 
-// asWritten finds an item of a config in the layer that brought it. It returns the map that has the item's list there,
-// and the directive that adds the item, or "" for a plain list. around is nil if the layer does not have the item.
-func asWritten(cell *render.Cell, item *yamltree.Node) (around *yamltree.Node, edit string) {
+// findInSource finds item, a list item of cell's config, in the layer that it comes from. It returns the map that holds
+// the item's list there, and the directive that adds the item, or "" for a plain list. parent is nil if the layer does
+// not have the item.
+func findInSource(cell *render.Cell, item *yamltree.Node) (parent *yamltree.Node, edit string) {
 	layer := layerOf(cell, item)
 	if layer == nil || layer.Config() == nil {
 		return nil, ""
 	}
 	owners := map[*yamltree.Key]*yamltree.Node{}
-	site{node: layer.Config()}.walk(func(s site) {
+	docValue{node: layer.Config()}.walk(func(s docValue) {
 		for _, e := range s.node.Entries {
 			owners[e.Key] = s.node
 		}
 		if s.node.Span == item.Span && s.item != nil && s.item.node == s.node {
-			around, edit = owners[s.key], s.edit
+			parent, edit = owners[s.key], s.edit
 		}
 	})
-	return around, edit
+	return parent, edit
 }

@@ -8,27 +8,28 @@ import (
 	"tailor/render"
 )
 
-// site is a value in a document, and the place that it is merged into.
-type site struct {
+// docValue is a value in a document, together with the path that it is merged into.
+type docValue struct {
 	node *yamltree.Node
 	key  *yamltree.Key // the nearest plain key at or above it
 	path yamltree.Path // with `[*]` for items
-	item *site         // the innermost item around it, or nil
-	edit string        // for an item, the directive that has it; "" in a plain list
+	item *docValue     // the innermost list item that contains it or is it, or nil
+	edit string        // for an item, the directive that adds it; "" in a plain list
 }
 
-// walk calls visit for a value and all values in it that are merged. A directive and its value have the same path.
-func (s site) walk(visit func(site)) {
+// walk calls visit for s and each value in it that is merged, so not for the items of `$remove`. A directive and its
+// value have the same path.
+func (s docValue) walk(visit func(docValue)) {
 	visit(s)
 	n := s.node
 	for _, o := range operands(n) {
 		if o.Role == directives.WholeValue {
-			site{o.Node, s.key, s.path, s.item, s.edit}.walk(visit)
+			docValue{o.Node, s.key, s.path, s.item, s.edit}.walk(visit)
 			continue
 		}
 		path := append(slices.Clip(s.path), yamltree.Step{Wild: yamltree.Any})
 		for i := 0; o.Role != directives.NamedItems && i < len(o.Node.Items); i++ {
-			item := &site{node: o.Node.Items[i], key: s.key, path: path, edit: o.Directive}
+			item := &docValue{node: o.Node.Items[i], key: s.key, path: path, edit: o.Directive}
 			item.item = item
 			item.walk(visit)
 		}
@@ -37,28 +38,28 @@ func (s site) walk(visit func(site)) {
 		switch {
 		case e.Key.Name == directives.KeyUse:
 			for _, part := range e.Value.Entries {
-				site{node: part.Value, key: s.key, path: s.path, item: s.item}.walk(visit)
+				docValue{node: part.Value, key: s.key, path: s.path, item: s.item}.walk(visit)
 			}
 		case !directives.IsDirective(n):
-			site{node: e.Value, key: e.Key, path: s.path.Key(e.Key.Name), item: s.item}.walk(visit)
+			docValue{node: e.Value, key: e.Key, path: s.path.Key(e.Key.Name), item: s.item}.walk(visit)
 		}
 	}
 }
 
-// outline has what all documents of an image write at each path, whatever cells they apply to.
+// outline indexes by path the values in all documents of an image, whichever cells they apply to.
 type outline struct {
 	paths  []yamltree.Path             // in the order of the documents
 	values map[string][]*yamltree.Node // by path; without `$unset`
 }
 
-// outline returns the outline of an image. Most images need none.
-func (l *Linter) outline(img *render.Image) *outline {
+// outlineOf returns the outline of img. It is built on first use and cached, because most images need none.
+func (l *Linter) outlineOf(img *render.Image) *outline {
 	if o := l.outlines[img]; o != nil {
 		return o
 	}
 	o := &outline{values: map[string][]*yamltree.Node{}}
 	for _, doc := range img.Documents() {
-		site{node: doc}.walk(func(s site) {
+		docValue{node: doc}.walk(func(s docValue) {
 			if len(s.path) == 0 || directives.IsUnset(s.node) || directives.Body(s.node) != s.node {
 				return
 			}
@@ -73,8 +74,8 @@ func (l *Linter) outline(img *render.Image) *outline {
 	return o
 }
 
-// other returns the first value at a path that comes from another file than n, or nil.
-func (o *outline) other(path yamltree.Path, n *yamltree.Node) *yamltree.Node {
+// fromOtherFile returns the first value at a path that comes from another file than n, or nil.
+func (o *outline) fromOtherFile(path yamltree.Path, n *yamltree.Node) *yamltree.Node {
 	for _, v := range o.values[path.String()] {
 		if v.Span.File != n.Span.File && !v.IsUnresolved() {
 			return v

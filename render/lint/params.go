@@ -13,28 +13,28 @@ import (
 	"tailor/render"
 )
 
-// unusedOwn warns of params of an image that it does not use.
-func (l *Linter) unusedOwn(img *render.Image) { l.unused(l.params(img)) }
+// unusedImageParams warns of params that img defines and does not use.
+func (l *Linter) unusedImageParams(img *render.Image) { l.reportUnusedParams(l.paramUsage(img)) }
 
-// unusedShared warns of params of tailor.yaml that no image uses.
-func (l *Linter) unusedShared() {
+// unusedSharedParams warns of params of tailor.yaml that no image uses.
+func (l *Linter) unusedSharedParams() {
 	if l.w.Params() == nil || !l.w.LoadAll() {
 		return // a broken image may use any param
 	}
 	used := map[string]bool{}
 	for _, img := range l.w.Images {
-		_, names := l.params(img)
+		_, names := l.paramUsage(img)
 		maps.Copy(used, names)
 	}
 	defined := map[string][]source.Span{}
-	for _, p := range paramsIn(l.w.Params()) {
+	for _, p := range paramEntries(l.w.Params()) {
 		defined[p.Key.Name] = []source.Span{p.Key.Span}
 	}
-	l.unused(defined, used)
+	l.reportUnusedParams(defined, used)
 }
 
-// unused warns of the params that are defined and not used.
-func (l *Linter) unused(defined map[string][]source.Span, used map[string]bool) {
+// reportUnusedParams warns of the params that are defined and not used.
+func (l *Linter) reportUnusedParams(defined map[string][]source.Span, used map[string]bool) {
 	names := slices.Sorted(maps.Keys(used))
 	folded := map[string]string{}
 	for _, name := range slices.Backward(names) {
@@ -42,34 +42,34 @@ func (l *Linter) unused(defined map[string][]source.Span, used map[string]bool) 
 	}
 	for _, name := range slices.Sorted(maps.Keys(defined)) {
 		if !used[name] {
-			other := cmp.Or(folded[diag.Fold(name)], diag.Nearest(name, l.affordable(names)))
+			other := cmp.Or(folded[diag.Fold(name)], diag.Nearest(name, l.withinSuggestionBudget(names)))
 			l.report.Add(unusedParam(name, defined[name], other))
 		}
 	}
 }
 
-// params returns where an image defines params, and the names that its templates use, also through other params. All
-// fragments count, even those that apply to no cell.
-func (l *Linter) params(img *render.Image) (defined map[string][]source.Span, used map[string]bool) {
+// paramUsage returns where an image defines params, and the names that its templates use, also through other params.
+// All fragments count, even those that apply to no cell.
+func (l *Linter) paramUsage(img *render.Image) (defined map[string][]source.Span, used map[string]bool) {
 	defined, used = map[string][]source.Span{}, map[string]bool{}
 	// The names that each param uses; "" is for everything else.
 	uses := map[string][]string{"": slices.Concat(
-		namesIn(l.w.DefaultOutputs()), namesIn(img.Node().Get("fileName")), namesIn(img.ImageName()),
+		templateNames(l.w.DefaultOutputs()), templateNames(img.Node().Get("fileName")), templateNames(img.ImageName()),
 	)}
 	add := func(params *yamltree.Node) {
-		for _, p := range paramsIn(params) {
-			uses[p.Key.Name] = append(uses[p.Key.Name], namesIn(p.Value)...)
+		for _, p := range paramEntries(params) {
+			uses[p.Key.Name] = append(uses[p.Key.Name], templateNames(p.Value)...)
 		}
 	}
 	add(l.w.Params())
 	for _, doc := range img.Documents() {
 		for _, e := range doc.Entries {
 			if e.Key.Name != "params" {
-				uses[""] = append(uses[""], namesIn(e.Value)...)
+				uses[""] = append(uses[""], templateNames(e.Value)...)
 				continue
 			}
 			add(e.Value)
-			for _, p := range paramsIn(e.Value) {
+			for _, p := range paramEntries(e.Value) {
 				defined[p.Key.Name] = append(defined[p.Key.Name], p.Key.Span)
 			}
 		}
@@ -84,7 +84,7 @@ func (l *Linter) params(img *render.Image) (defined map[string][]source.Span, us
 		}
 	}
 	use("")
-	if hasUnread(img) {
+	if hasUnresolvedInclude(img) {
 		for name := range uses {
 			use(name)
 		}
@@ -93,39 +93,39 @@ func (l *Linter) params(img *render.Image) (defined map[string][]source.Span, us
 	return defined, used
 }
 
-// hasUnread reports whether an image has an include that no cell resolves, as in a feature that is not enabled. Its
-// files may use any param.
-func hasUnread(img *render.Image) bool {
-	unread := map[*yamltree.Key]bool{} // by the first section of a document
+// hasUnresolvedInclude reports whether an image has an include that no cell resolves, as in a feature that is not
+// enabled. Its files may use any param.
+func hasUnresolvedInclude(img *render.Image) bool {
+	unread := map[*yamltree.Key]bool{} // by the first key of a document, so that the last version of each document decides
 	for _, doc := range img.Documents() {
 		unread[doc.Entries[0].Key] = doc.Has(yamltree.HasUnresolved)
 	}
 	return slices.Contains(slices.Collect(maps.Values(unread)), true)
 }
 
-// paramsIn returns the entries of a `params`, also inside `$default`, `$force` and `$set`. It may be nil.
-func paramsIn(params *yamltree.Node) []yamltree.Entry {
+// paramEntries returns the entries of a `params` map, also inside `$default`, `$force` or `$set`. params may be nil.
+func paramEntries(params *yamltree.Node) []yamltree.Entry {
 	if params == nil || isEdit(directives.Body(params)) {
 		return nil
 	}
 	return directives.Body(params).Entries
 }
 
-// unusedInParts warns of `$params` that neither their part nor a file that it includes uses.
-func (l *Linter) unusedInParts() {
+// unusedPartParams warns of entries of `$params` that neither the part nor any file that it includes uses.
+func (l *Linter) unusedPartParams() {
 	type use struct {
 		params source.Span
 		file   *source.File
 	}
-	declared, used, read := map[source.Span]*yamltree.Node{}, map[source.Span]map[string]bool{}, map[use]bool{}
+	declared, used, scanned := map[source.Span]*yamltree.Node{}, map[source.Span]map[string]bool{}, map[use]bool{}
 	note := func(n *yamltree.Node) {
 		file := n.Span.File
 		for via := n.Via; via != nil; file, via = via.Site.File, via.Outer {
-			if via.Params == nil || read[use{via.Params.Span, file}] {
+			if via.Params == nil || scanned[use{via.Params.Span, file}] {
 				continue
 			}
 			at := via.Params.Span
-			if read[use{at, file}] = true; declared[at] == nil {
+			if scanned[use{at, file}] = true; declared[at] == nil {
 				declared[at], used[at] = via.Params, map[string]bool{}
 			}
 			for _, name := range via.Params.Keys() {
@@ -147,40 +147,41 @@ func (l *Linter) unusedInParts() {
 	}
 }
 
-// unusedParam makes the warning about a param. It is an error if the name is a misspelling of other, which is used.
-func unusedParam(name string, places []source.Span, other string) diag.Diagnostic {
-	slices.SortFunc(places, source.Span.Compare)
-	places = slices.Compact(places)
-	labels := make([]diag.Label, len(places))
-	for i, at := range places {
+// unusedParam returns the warning about the param name, which is defined at spans. similar is a similar name that is
+// used, or "". If the two differ only in case or punctuation, the result is an error.
+func unusedParam(name string, spans []source.Span, similar string) diag.Diagnostic {
+	slices.SortFunc(spans, source.Span.Compare)
+	spans = slices.Compact(spans)
+	labels := make([]diag.Label, len(spans))
+	for i, at := range spans {
 		labels[i] = diag.Label{Span: at, Text: "and here"}
 	}
 	labels[0].Text = ""
 	d := warning(render.CodeUnusedParam, "nothing uses the param `"+name+"`",
 		"write `${"+name+"}` where it belongs, or remove it", labels...)
-	if other != "" && diag.Fold(other) == diag.Fold(name) {
-		d.Severity, d.Help = diag.Error, "did you mean `"+other+"`?"
+	if similar != "" && diag.Fold(similar) == diag.Fold(name) {
+		d.Severity, d.Help = diag.Error, "did you mean `"+similar+"`?"
 	} else {
-		d.Notes = near(other)
+		d.Notes = didYouMeanNotes(similar)
 	}
 	return d
 }
 
-// near returns the note about a similar name, if there is one.
-func near(name string) []string {
+// didYouMeanNotes returns a note that suggests name, or nil if name is "".
+func didYouMeanNotes(name string) []string {
 	if name == "" {
 		return nil
 	}
 	return []string{"did you mean `" + name + "`?"}
 }
 
-// namesIn lists the names that the templates of a tree use.
-func namesIn(tree *yamltree.Node) []string {
+// templateNames returns the name of each `${name}` in the values and keys of tree.
+func templateNames(tree *yamltree.Node) []string {
 	var out []string
 	tree.Walk(func(n *yamltree.Node) {
 		out = append(out, directives.UsedNames(n)...)
 		for _, e := range n.Entries {
-			out = append(out, template.Names(e.Key.Name)...) // they get another warning
+			out = append(out, template.Names(e.Key.Name)...) // never filled in, but that has its own warning
 		}
 	})
 	return out

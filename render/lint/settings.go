@@ -18,18 +18,18 @@ func (l *Linter) idlePolicies() {
 	applies, hasGuess := map[source.Span]bool{}, map[source.Span]bool{}
 	for _, img := range l.plan.Images() {
 		for _, p := range img.Policies() {
-			if applies[p.Span] = applies[p.Span] || l.outline(img).takes(p); applies[p.Span] {
+			if applies[p.Span] = applies[p.Span] || l.outlineOf(img).matchesPolicy(p); applies[p.Span] {
 				delete(idle, p.Span)
 			} else if !hasGuess[p.Span] {
-				idle[p.Span], hasGuess[p.Span] = l.idlePolicy(l.outline(img), p)
+				idle[p.Span], hasGuess[p.Span] = l.idlePolicyWarning(l.outlineOf(img), p)
 			}
 		}
 	}
 	if len(idle) > 0 && len(l.plan.Images()) < len(l.w.Images) {
-		known := l.w.LoadAll() // a broken image may have any value
+		allLoaded := l.w.LoadAll() // a broken image may have any value
 		for _, img := range l.w.Images {
 			for _, p := range img.Policies() {
-				if !known && p.Span.File.Path == l.w.Marker() || l.outline(img).takes(p) {
+				if !allLoaded && p.Span.File.Path == l.w.Marker() || l.outlineOf(img).matchesPolicy(p) {
 					delete(idle, p.Span)
 				}
 			}
@@ -38,56 +38,59 @@ func (l *Linter) idlePolicies() {
 	l.report.Add(slices.Collect(maps.Values(idle))...)
 }
 
-// inConfig returns the pattern of a policy from the root of a document.
-func inConfig(p directives.Policy) yamltree.Path {
+// policyPattern returns the pattern of p with `config` before it, so that it starts at the root of a document.
+func policyPattern(p directives.Policy) yamltree.Path {
 	return append(yamltree.Path{}.Key("config"), p.At...)
 }
 
-// takes reports whether a document has a value that a policy applies to.
-func (o *outline) takes(p directives.Policy) bool {
-	pattern := inConfig(p)
+// matchesPolicy reports whether any document has a value that p applies to.
+func (o *outline) matchesPolicy(p directives.Policy) bool {
+	pattern := policyPattern(p)
 	if !slices.ContainsFunc(pattern, func(s yamltree.Step) bool { return s.Index < 0 && s.Wild != yamltree.One }) {
 		for i, s := range pattern {
 			if s.Index >= len(o.values[pattern[:i+1].General().String()]) { // no list can be that long
 				return false
 			}
 		}
-		return o.fits(pattern.General(), p)
+		return o.hasKindFor(pattern.General(), p)
 	}
-	return slices.ContainsFunc(o.paths, func(path yamltree.Path) bool { return pattern.Covers(path) && o.fits(path, p) })
+	return slices.ContainsFunc(o.paths, func(path yamltree.Path) bool { return pattern.Covers(path) && o.hasKindFor(path, p) })
 }
 
-// fits reports whether a path has a value of a kind that a policy is about.
-func (o *outline) fits(path yamltree.Path, p directives.Policy) bool {
+// hasKindFor reports whether path has a value of the kind that p controls: a list for a list policy, a scalar for a
+// scalar policy.
+func (o *outline) hasKindFor(path yamltree.Path, p directives.Policy) bool {
 	return slices.ContainsFunc(o.values[path.String()], func(n *yamltree.Node) bool {
 		kind := directives.Contribution{Node: n}.Kind()
 		return kind == yamltree.List && p.List != "" || kind == yamltree.Scalar && p.HasScalar
 	})
 }
 
-// idlePolicy makes the warning about a policy, with a similar path that it would apply to.
-func (l *Linter) idlePolicy(o *outline, p directives.Policy) (_ diag.Diagnostic, hasGuess bool) {
+// idlePolicyWarning returns the warning that p applies to nothing. hasGuess reports whether its help suggests a similar
+// path that p would apply to.
+func (l *Linter) idlePolicyWarning(o *outline, p directives.Policy) (_ diag.Diagnostic, hasGuess bool) {
 	kind := "list"
 	if p.List == "" {
 		kind = "scalar"
 	}
 	var fitting []string
-	meant, pattern := "", inConfig(p).General()
-	for i := 0; meant == "" && i < len(o.paths) && l.affords(len(o.paths[i])); i++ {
+	meant, pattern := "", policyPattern(p).General()
+	for i := 0; meant == "" && i < len(o.paths) && l.spendBudget(len(o.paths[i])); i++ {
 		other := o.paths[i]
-		if other[0] != pattern[0] || slices.Equal(other, pattern) || !o.fits(other, p) {
+		if other[0] != pattern[0] || slices.Equal(other, pattern) || !o.hasKindFor(other, p) {
 			continue
 		}
 		if fitting = append(fitting, other[1:].String()); isNearPath(pattern, other, isSimilar) {
 			meant = other[1:].String()
 		}
 	}
-	guess := diag.Suggest(cmp.Or(meant, p.At.String()), l.affordable(fitting), "")
+	guess := diag.Suggest(cmp.Or(meant, p.At.String()), l.withinSuggestionBudget(fitting), "")
 	return diag.Warn(render.CodeIdlePolicy, p.Span,
 		"this policy applies to nothing: no file has a "+kind+" at `"+p.At.String()+"`",
 		cmp.Or(guess, "correct the pattern, or remove the policy")), guess != ""
 }
 
+// idleChecks warns of rules under `checks:` that match no value.
 func (l *Linter) idleChecks() {
 	if len(l.plan.Images()) > 0 {
 		l.report.Add(l.plan.IdleChecks()...)
@@ -97,15 +100,16 @@ func (l *Linter) idleChecks() {
 // ignoredKeys warns of misspelt keys in `base`, `outputs` and `defaults`. These may have keys for other tools, so an
 // unknown one is no error.
 func (l *Linter) ignoredKeys() {
-	l.ignoredIn(l.w.Node(), "defaults")
+	l.ignoredKeysIn(l.w.Node(), "defaults")
 	for _, img := range l.plan.Images() {
 		for _, doc := range img.Documents() {
-			l.ignoredIn(doc, "base", "outputs")
+			l.ignoredKeysIn(doc, "base", "outputs")
 		}
 	}
 }
 
-func (l *Linter) ignoredIn(root *yamltree.Node, sections ...string) {
+// ignoredKeysIn warns of keys in the given sections of root that look like typos of known keys.
+func (l *Linter) ignoredKeysIn(root *yamltree.Node, sections ...string) {
 	output := []string{"format", "cosiCompressionLevel"}
 	known := map[string][]string{
 		"base":                {"path", "oci", "azureLinux", "ref", "cell", "arch"},
@@ -119,20 +123,20 @@ func (l *Linter) ignoredIn(root *yamltree.Node, sections ...string) {
 		if root.Get(section) == nil {
 			continue
 		}
-		site{node: root.Get(section), path: yamltree.Path{}.Key(section)}.walk(func(s site) {
+		docValue{node: root.Get(section), path: yamltree.Path{}.Key(section)}.walk(func(s docValue) {
 			keys := known[s.path.String()]
 			for _, e := range s.node.Entries {
 				i := slices.IndexFunc(keys, func(key string) bool { return isKeyTypo(e.Key.Name, key) })
 				if i >= 0 && !isEdit(e.Value) {
 					l.report.Add(warning(render.CodeIgnoredKey, "tailor ignores the key `"+e.Key.Name+"`",
-						"did you mean `"+keys[i]+"`?", in(s.node, e.Key.Span)))
+						"did you mean `"+keys[i]+"`?", labelAt(s.node, e.Key.Span)))
 				}
 			}
 		})
 	}
 }
 
-// namesInSettings warns of names in the paths of tailor.yaml.
+// namesInSettings warns of `${...}` in the paths of tailor.yaml, where it is never filled in.
 func (l *Linter) namesInSettings() {
 	root := l.w.Node()
 	slots := root.Get("baseImages").List()

@@ -11,29 +11,31 @@ import (
 // distanceCost is how many plain comparisons take as long as one edit distance.
 const distanceCost = 20
 
-// affordable returns the names to search for a similar one, or nil once a run has compared too many. Each warning
-// compares with all names, and only the first warnings are printed.
-func (l *Linter) affordable(names []string) []string {
-	if !l.affords(distanceCost * len(names)) {
+// withinSuggestionBudget charges a search of names for a similar one to the suggestion budget. It returns names, or nil
+// once the budget is spent. There is a budget because each warning searches all names, although only the first warnings
+// are printed.
+func (l *Linter) withinSuggestionBudget(names []string) []string {
+	if !l.spendBudget(distanceCost * len(names)) {
 		return nil
 	}
 	return names
 }
 
-// affords counts comparisons of names, and reports whether the run is still within its limit.
-func (l *Linter) affords(comparisons int) bool {
-	const most = 2_000_000
-	l.compared += comparisons
-	return l.compared <= most
+// spendBudget charges a number of name comparisons to the run's suggestion budget, and reports whether the run is still
+// within it.
+func (l *Linter) spendBudget(comparisons int) bool {
+	const budget = 2_000_000
+	l.comparisons += comparisons
+	return l.comparisons <= budget
 }
 
-// isTypo reports whether two words differ as a slip of the fingers makes them: in letter case and punctuation, by two
-// swapped letters, or by one letter inside. Names such as `root` and `boot`, or `data1` and `data2`, do not.
+// isTypo reports whether a and b differ only by a likely typo: in case and punctuation, by two swapped letters, or by
+// one missing or extra letter inside the word. `root` and `boot`, or `data1` and `data2`, do not.
 func isTypo(a, b string) bool {
 	if a == b || len(a) > len(b)+2 || len(b) > len(a)+2 {
 		return false
 	}
-	a, b, before, after := difference(diag.Fold(a), diag.Fold(b))
+	a, b, before, after := trimCommonAffixes(diag.Fold(a), diag.Fold(b))
 	switch {
 	case a == b:
 		return true
@@ -45,18 +47,21 @@ func isTypo(a, b string) bool {
 	return len(a+b) == 1 && before > 0 && after > 0 && before+after > 2
 }
 
-// isKeyTypo is isTypo for keys, which seldom come in series: any one letter of a long key may differ.
+// isKeyTypo is like isTypo, but also lets any one letter of a long key differ, because keys seldom form a series of
+// similar names.
 func isKeyTypo(a, b string) bool {
-	x, y, before, after := difference(a, b)
+	x, y, before, after := trimCommonAffixes(a, b)
 	oneLetter := a != b && len(x) < 2 && len(y) < 2 && strings.Trim(x+y, "abcdefghijklmnopqrstuvwxyz") == ""
 	return oneLetter && before+after > len(x+y)+1 || isTypo(a, b)
 }
 
-// isSimilar is true for far more words than isTypo. It serves for hints about what is known to be wrong.
+// isSimilar is a much looser test than isTypo. Use it only for suggestions about something that is already known to be
+// wrong.
 func isSimilar(a, b string) bool { return diag.Nearest(a, []string{b}) != "" }
 
-// difference returns two words without the start and the end that they share, and the lengths of these.
-func difference(a, b string) (_, _ string, before, after int) {
+// trimCommonAffixes returns a and b without their common prefix and suffix. before and after are the lengths of that
+// prefix and suffix.
+func trimCommonAffixes(a, b string) (_, _ string, before, after int) {
 	for ; a != "" && b != "" && a[0] == b[0]; before++ {
 		a, b = a[1:], b[1:]
 	}
@@ -66,8 +71,8 @@ func difference(a, b string) (_, _ string, before, after int) {
 	return a, b, before, after
 }
 
-// isNearPath reports whether a path becomes another one with a similar key, with a level more or less, or when the dots
-// in a key stand for levels.
+// isNearPath reports whether the path a may be a mistake for b: they differ in one key for which similar is true, a has
+// one level more or less, or a has a key such as `os.hostname` where b has nested keys.
 func isNearPath(a, b yamltree.Path, similar func(a, b string) bool) bool {
 	for len(a) > 0 && len(b) > 0 && a[0] == b[0] {
 		a, b = a[1:], b[1:]

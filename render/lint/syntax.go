@@ -12,19 +12,20 @@ import (
 	"tailor/render"
 )
 
-// syntax warns of what YAML reads in another way than its author, in one value of a document.
-func (l *Linter) syntax(n *yamltree.Node) {
+// checkSyntax warns of text in n, one value of a document, that YAML parses differently than its author probably
+// intended.
+func (l *Linter) checkSyntax(n *yamltree.Node) {
 	l.joinedItem(n)
 	l.noBreakSpace(n)
 	for i, e := range n.Entries {
 		switch at := e.Key.Span; {
-		case !isUnwritten(e.Value):
+		case !isImplicitNull(e.Value):
 			l.joinedChild(e)
 		case e.Value.Span != at.File.Span(at.End, at.End):
 			l.noValue(e)
 		case strings.Contains(at.Text(), ":"):
 			l.joinedKey(e)
-		case i == 0 || !isUnwritten(n.Entries[i-1].Value):
+		case i == 0 || !isImplicitNull(n.Entries[i-1].Value):
 			l.splitValue(n, i)
 		}
 	}
@@ -38,11 +39,13 @@ func (l *Linter) syntax(n *yamltree.Node) {
 	}
 }
 
-// in makes a label for a place in or beside a node, with the includes that brought the node.
-func in(n *yamltree.Node, at source.Span) diag.Label { return diag.Label{Span: at, Via: n.Via.Sites()} }
+// labelAt returns a label for the span at, which lies in or beside n, with the include chain of n.
+func labelAt(n *yamltree.Node, at source.Span) diag.Label {
+	return diag.Label{Span: at, Via: n.Via.Sites()}
+}
 
-// splitValue warns of the i-th key of a map in braces, which has no colon. Mostly it is the end of the value before it,
-// as in `{ options: ro,nodev }`.
+// splitValue warns of the i-th key of the flow map n, which has no colon. Usually a comma has split it from the value
+// before it, as in `{ options: ro,nodev }`.
 func (l *Linter) splitValue(n *yamltree.Node, i int) {
 	e := n.Entries[i]
 	help := "write `" + e.Key.Name + ": VALUE`, or `[ ]` around a list, or quotes around a text"
@@ -55,7 +58,7 @@ func (l *Linter) splitValue(n *yamltree.Node, i int) {
 		help = "a comma ends a value between `{ }`, so quote it: `" + strconv.Quote(whole.Text()) + "`"
 	}
 	l.report.Add(warning(render.CodeSplitValue, "`"+e.Key.Name+"` is a key without a value", help,
-		in(e.Value, e.Key.Span)))
+		labelAt(e.Value, e.Key.Span)))
 }
 
 // splitItem warns of two items that look like one setting, as in `[console=ttyS0,115200]`.
@@ -67,7 +70,7 @@ func (l *Linter) splitItem(a, b *yamltree.Node) {
 	}
 	whole := a.Span.File.Span(a.Span.Start, b.Span.End)
 	l.report.Add(warning(render.CodeSplitValue, "the comma makes two items of `"+whole.Text()+"`",
-		"quote the item, or put a space after the comma if you mean two", in(a, whole)))
+		"quote the item, or put a space after the comma if you mean two", labelAt(a, whole)))
 }
 
 // editInItem warns of an item such as `- $append: [x]`: it makes a list, and does not edit the one around it.
@@ -77,6 +80,6 @@ func (l *Linter) editInItem(item *yamltree.Node) {
 		key := item.Entries[0].Key
 		l.report.Add(warning(render.CodeEditInItem, "`"+key.Name+"` in an item makes a list inside the list",
 			"to edit the list itself, write one map in its place, as in `{ $remove: [old], $append: [new] }`",
-			in(item, key.Span)))
+			labelAt(item, key.Span)))
 	}
 }

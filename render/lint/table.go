@@ -12,13 +12,15 @@ import (
 	"tailor/render"
 )
 
-// lint is one check. It has a function for each kind of input that it needs; prefer the first ones, which run once.
+// lint is one check. It sets a hook for each kind of input that it needs. Prefer value, document, image and finish:
+// they run once, and not for each merge or cell.
 type lint struct {
-	// codes are those that it reports, and doc says of what. docs/errors.md explains each code.
+	// codes are the codes that the lint reports, and doc describes what it warns of. docs/errors.md explains each code.
 	codes []diag.Code
 	doc   string
-	// mayFail is true if a finding can be an error, or decides about one. A shard skips the other lints.
-	mayFail bool
+	// mayError is true if the lint can report an error, or decides whether another lint does. A shard skips the other
+	// lints.
+	mayError bool
 
 	// value gets each value of each document, and those of tailor.yaml that reach cells.
 	value func(*Linter, *yamltree.Node)
@@ -26,14 +28,16 @@ type lint struct {
 	document func(*Linter, *render.Image, *yamltree.Node)
 	// image gets each selected image.
 	image func(*Linter, *render.Image)
-	// finish runs once, after the functions above and after those of the lints before it.
+	// finish runs once, after the hooks above and after all hooks of earlier lints.
 	finish func(*Linter)
 
 	// merge gets the contributions to a path whenever they are merged in a new combination, so it must be quick.
 	merge func(*Linter, directives.Place, []*facts)
-	// contest gets what each of them did, where priorities or equal ranks decide.
-	contest func(*Linter, directives.Place, []directives.Event)
-	// effect gets what one contribution did, while it has open [questions].
+	// precedence gets the event of each contribution when a merge is replayed, which is always the case where
+	// priorities or equal ranks decide.
+	precedence func(*Linter, directives.Place, []directives.Event)
+	// effect gets the event of one contribution in a replayed merge, as long as it is unknown whether the contribution
+	// has an effect. See [effectKeys].
 	effect func(*Linter, directives.Event, *facts)
 	// config gets each finished config of the selected cells. Several goroutines call it, and it must be quick.
 	config func(*Linter, render.Rendering)
@@ -42,68 +46,69 @@ type lint struct {
 func codes(all ...diag.Code) []diag.Code { return all }
 
 // lints returns all lints in their order.
-func lints() []lint { return slices.Concat(ofMerges(), ofFiles()) }
+func lints() []lint { return slices.Concat(mergeLints(), sourceLints()) }
 
-// ofMerges are the lints about what directives do. The last one reports what the others hand to [Linter.keep].
-func ofMerges() []lint {
+// mergeLints returns the lints about what directives do. The last one reports the warnings that the others pass to
+// [Linter.deferWarning].
+func mergeLints() []lint {
 	return []lint{
-		{codes: codes(render.CodeKeptForce), doc: "an override of a forced value", contest: (*Linter).forcedStays},
-		{codes: codes(render.CodeLostDefault), doc: "a default that is replaced whole", contest: (*Linter).defaultLost},
-		{codes: codes(render.CodeUnorderedSet), doc: "overrides of equal rank", contest: (*Linter).unorderedSet},
-		{codes: codes(render.CodeNamesake), doc: "two items for one thing", merge: (*Linter).namesakes},
+		{codes: codes(render.CodeKeptForce), doc: "an override of a forced value", precedence: (*Linter).checkForcedOverride},
+		{codes: codes(render.CodeLostDefault), doc: "a default that is replaced whole", precedence: (*Linter).defaultLost},
+		{codes: codes(render.CodeUnorderedSet), doc: "overrides of equal rank", precedence: (*Linter).unorderedSet},
+		{codes: codes(render.CodeNamesake), doc: "two items for one thing", merge: (*Linter).checkUniqueKeys},
 		{codes: codes(render.CodeSecondDisk), doc: "a disk that is appended to another", config: (*Linter).secondDisk},
 		{
 			codes: codes(render.CodeUndone), doc: "an item that an earlier one undoes",
-			config: (*Linter).opposites, finish: (*Linter).reportUndone,
+			config: (*Linter).recordUndoneItems, finish: (*Linter).reportUndone,
 		},
 		{codes: codes(render.CodeIdleSet), doc: "a `$set` that changes nothing", effect: (*Linter).idleSet},
-		{codes: codes(render.CodeKeyNowhere), doc: "a `$merge` by a key that no item has", effect: (*Linter).keyNowhere},
+		{codes: codes(render.CodeKeyNowhere), doc: "a `$merge` by a key that no item has", effect: (*Linter).checkMergeKey},
 		{
 			codes: codes(render.CodeIdleEmpty), doc: "an empty value that clears nothing",
 			value: (*Linter).emptyRemove, effect: (*Linter).idleEmpty,
 		},
 		{
 			codes: codes(render.CodeRepeatedItem), doc: "an item that its list has already",
-			merge: (*Linter).repeats, effect: (*Linter).repeatedEdit,
+			merge: (*Linter).checkRepeats, effect: (*Linter).checkReplayedRepeats,
 		},
 		{
-			codes: codes(render.CodeRemoveUnmatched), doc: "a `$remove` that matches nothing", mayFail: true,
-			effect: (*Linter).noteRemoved, finish: (*Linter).unmatchedRemoves,
+			codes: codes(render.CodeRemoveUnmatched), doc: "a `$remove` that matches nothing", mayError: true,
+			effect: (*Linter).recordRemoves, finish: (*Linter).unmatchedRemoves,
 		},
 		{
 			codes: codes(render.CodeNoTarget, render.CodeIdleUnset), doc: "a directive that meets nothing",
-			merge: (*Linter).noteTargets, image: (*Linter).targets,
+			merge: (*Linter).recordTargets, image: (*Linter).checkTargets,
 		},
 		{
 			codes: codes(render.CodeAfterFill, render.CodeLeftEmpty), doc: "an edit that does not hold in the end",
-			merge: (*Linter).noteClaims, config: (*Linter).answerClaims, finish: (*Linter).reportIdle, mayFail: true,
+			merge: (*Linter).recordRechecks, config: (*Linter).runRechecks, finish: (*Linter).reportIdle, mayError: true,
 		},
 	}
 }
 
-// ofFiles are the lints about what files say.
-func ofFiles() []lint {
+// sourceLints returns the lints about what is written in the source files.
+func sourceLints() []lint {
 	return []lint{
 		{
 			codes: codes(render.CodeJoinedKey, render.CodeJoinedItem, render.CodeSplitValue, render.CodeNoValue,
 				render.CodeEditInItem),
-			doc: "what YAML reads in another way than its author", merge: (*Linter).noteErased, value: (*Linter).syntax,
+			doc: "what YAML reads in another way than its author", merge: (*Linter).recordNullOverride, value: (*Linter).checkSyntax,
 		},
 		{
 			codes: codes(render.CodeForeignOperator), doc: "a text that was meant as a directive",
 			merge: (*Linter).missingDollar, value: (*Linter).foreignOperator,
 		},
 		{
-			codes: codes(render.CodeUnusedParam), doc: "a param that nothing uses", mayFail: true,
-			image: (*Linter).unusedOwn, finish: (*Linter).unusedShared,
+			codes: codes(render.CodeUnusedParam), doc: "a param that nothing uses", mayError: true,
+			image: (*Linter).unusedImageParams, finish: (*Linter).unusedSharedParams,
 		},
-		{codes: codes(render.CodeUnusedParam), doc: "a param that its part does not use", finish: (*Linter).unusedInParts},
+		{codes: codes(render.CodeUnusedParam), doc: "a param that its part does not use", finish: (*Linter).unusedPartParams},
 		{
 			codes: codes(render.CodeUnfilledName), doc: "a name where none is filled in",
 			image: (*Linter).namesInKeys, finish: (*Linter).namesInSettings,
 		},
-		{codes: codes(render.CodeCapturedName), doc: "a name that its script sets too", document: (*Linter).scripts},
-		{codes: codes(render.CodeWrongLevel), doc: "a key at the wrong level", document: (*Linter).levels},
+		{codes: codes(render.CodeCapturedName), doc: "a name that its script sets too", document: (*Linter).checkScriptVars},
+		{codes: codes(render.CodeWrongLevel), doc: "a key at the wrong level", document: (*Linter).checkKeyLevels},
 		{codes: codes(render.CodeIgnoredKey), doc: "a misspelt key that is ignored", finish: (*Linter).ignoredKeys},
 		{
 			codes: codes(render.CodeNoSuchCell, matrix.CodeUnusedSelector), doc: "a fragment or selector without cells",
@@ -113,15 +118,15 @@ func ofFiles() []lint {
 		{codes: codes(render.CodeIdlePolicy), doc: "a policy for no value", finish: (*Linter).idlePolicies},
 		{
 			codes: codes(render.CodeForeignOperator), doc: "a name or a removal as other tools write it",
-			merge: (*Linter).negatedItems, document: (*Linter).foreignNames,
+			merge: (*Linter).negatedItems, document: (*Linter).checkForeignVars,
 		},
 		{codes: codes(render.CodeConflictMarker), doc: "a merge conflict in a text", image: (*Linter).conflictMarkers},
 		{
 			codes:  codes(keycheck.CodeKey, keycheck.CodeValue, keycheck.CodeShape),
 			doc:    "what Image Customizer does not know",
-			config: (*Linter).checkKeys, finish: (*Linter).reportConfigs,
+			config: (*Linter).checkKeys, finish: (*Linter).reportConfigWarnings,
 		},
-		// Add a lint here: the next one passes over the files that have a warning by then.
+		// Add new lints above this line: the next lint skips the files that already have a warning.
 		{codes: codes(render.CodeIdleConfig), doc: "a fragment that changes nothing", finish: (*Linter).idleConfigs},
 		{codes: codes(checks.CodeIdle), doc: "a check of no value", finish: (*Linter).idleChecks},
 		{codes: codes(render.CodeNotIncluded), doc: "a file that nothing includes", finish: (*Linter).notIncluded},

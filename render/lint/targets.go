@@ -11,46 +11,47 @@ import (
 	"tailor/render"
 )
 
-// targets looks at the directives and items of an image that met nothing in any cell. used are the names that it uses.
-func (l *Linter) targets(img *render.Image) {
-	_, used := l.params(img)
+// checkTargets warns of the directives and items of img that have no inherited value to override or edit in any cell.
+func (l *Linter) checkTargets(img *render.Image) {
+	_, used := l.paramUsage(img)
 	for _, doc := range img.Documents() {
-		var warned source.Span // one warning is enough for all that is in it
-		site{node: doc}.walk(func(s site) {
+		var warned source.Span // values nested in this span get no further warning
+		docValue{node: doc}.walk(func(s docValue) {
 			at := s.node.Span
 			switch {
 			case at.File == warned.File && warned.Start <= at.Start && at.End <= warned.End:
-			case len(s.path) > 1 && s.path[0].Key == "params" && !used[s.path[1].Key]: // it has a warning of its own
+			case len(s.path) > 1 && s.path[0].Key == "params" && !used[s.path[1].Key]: // an unused param has its own warning
 			default:
-				warned = cmp.Or(l.target(img, s), warned)
+				warned = cmp.Or(l.checkTarget(img, s), warned)
 			}
 		})
 	}
 }
 
-// target looks at one value. It returns the text that a warning is about, or the zero Span.
-func (l *Linter) target(img *render.Image, s site) source.Span {
-	misses := func(code diag.Code) bool {
-		e := l.effects[finding{code, s.node.Span}]
-		return e != nil && e.alone && !e.acts
+// checkTarget does the work of [Linter.checkTargets] for one value. It returns the span that a warning covers, or the
+// zero Span.
+func (l *Linter) checkTarget(img *render.Image, s docValue) source.Span {
+	lacksTarget := func(code diag.Code) bool {
+		e := l.effects[effectKey{code, s.node.Span}]
+		return e != nil && e.lackedTarget && !e.effective
 	}
-	inNewItem := s.item != nil && !l.effect(finding{render.CodeNoTarget, s.item.node.Span}).acts
+	inNewItem := s.item != nil && !l.effectOf(effectKey{render.CodeNoTarget, s.item.node.Span}).effective
 	warned := false
 	switch {
-	case l.hasKeyNowhere(s.node):
+	case l.hasUnknownMergeKey(s.node):
 		warned = true
 	case inNewItem && s.item.node == s.node:
-		warned = l.misspeltItem(img, s)
-	case !misses(render.CodeIdleUnset) && !misses(render.CodeNoTarget):
+		warned = l.checkMisspeltItem(img, s)
+	case !lacksTarget(render.CodeIdleUnset) && !lacksTarget(render.CodeNoTarget):
 	case s.node.Get(directives.KeyRemove) != nil:
 		l.explainRemove(img, s, inNewItem)
-	case l.shadowed(s) != "":
-		warned = l.dropsItems(s)
-	case inNewItem && !l.actsAlone(img, s):
-		l.inNewItem(img, s)
+	case l.shadowedSource(s) != "":
+		warned = l.checkShadowedEdit(s)
+	case inNewItem && !l.isUsefulInNewItem(img, s):
+		l.warnEditInNewItem(img, s)
 		return s.item.node.Span
 	default:
-		warned = l.noTarget(img, s)
+		warned = l.checkNoTarget(img, s)
 	}
 	if !warned {
 		return source.Span{}
@@ -58,15 +59,17 @@ func (l *Linter) target(img *render.Image, s site) source.Span {
 	return s.node.Span
 }
 
-// actsAlone reports whether a directive in a new item has a purpose there, and is not meant for an item of that name.
-func (l *Linter) actsAlone(img *render.Image, s site) bool {
+// isUsefulInNewItem reports whether the directive s has a purpose in a newly added item: it is a `$force`, or a `$sort`
+// beside other directives, and no earlier file has an item of the same name that it could be meant for.
+func (l *Linter) isUsefulInNewItem(img *render.Image, s docValue) bool {
 	n := s.node
 	return (n.Get(directives.KeyForce) != nil || n.Get(directives.KeySort) != nil && len(n.Entries) > 1) &&
-		!l.hasNamesake(img, *s.item)
+		!l.hasEarlierSameID(img, *s.item)
 }
 
-// shadowed names the source of a value that a site replaces without a merge, or returns "".
-func (l *Linter) shadowed(s site) string {
+// shadowedSource returns, for a message, the source of a value that s replaces without a merge: `<<` or
+// `defaults.outputs`. It returns "" if there is none.
+func (l *Linter) shadowedSource(s docValue) string {
 	switch {
 	case s.key.Shadows && s.path[len(s.path)-1].Key == s.key.Name:
 		return "`<<`"
@@ -76,28 +79,30 @@ func (l *Linter) shadowed(s site) string {
 	return ""
 }
 
-// dropsItems warns of an edit of a list that only seems to be inherited: the edit takes its place.
-func (l *Linter) dropsItems(s site) bool {
+// checkShadowedEdit defers a warning about s, an edit of a list that only seems to be inherited: s replaces that list
+// instead. It reports whether it did so, which it does not for `$set`, `$replace`, `$unset` and `$force`.
+func (l *Linter) checkShadowedEdit(s docValue) bool {
 	if directives.Displaces(s.node) || s.node.Get(directives.KeyForce) != nil {
 		return false
 	}
-	l.keep(warning(render.CodeNoTarget,
-		"this `"+s.node.Entries[0].Key.Name+"` meets nothing: the items from "+l.shadowed(s)+" are replaced, not edited",
+	l.deferWarning(warning(render.CodeNoTarget,
+		"this `"+s.node.Entries[0].Key.Name+"` meets nothing: the items from "+l.shadowedSource(s)+" are replaced, not edited",
 		"write a plain list with all the items that you want", s.node.Label("")))
 	return true
 }
 
-// hasKeyNowhere reports whether a value is a `$merge` that [Linter.keyNowhere] warns of.
-func (l *Linter) hasKeyNowhere(n *yamltree.Node) bool {
+// hasUnknownMergeKey reports whether n is a `$merge` that [Linter.checkMergeKey] warns of.
+func (l *Linter) hasUnknownMergeKey(n *yamltree.Node) bool {
 	key := n.Get(directives.KeyMerge).Get("key")
 	if key == nil {
 		return false
 	}
-	return l.effects[finding{render.CodeKeyNowhere, key.Span}].isIdle()
+	return l.effects[effectKey{render.CodeKeyNowhere, key.Span}].isIdle()
 }
 
-// missing makes the warning about a directive that meets nothing.
-func missing(s site, why string) diag.Diagnostic {
+// noTargetWarning returns the warning that the directive s has no inherited value to override or edit. why ends the
+// message.
+func noTargetWarning(s docValue, why string) diag.Diagnostic {
 	if directives.IsUnset(s.node) {
 		return warning(render.CodeIdleUnset, "this `$unset` removes nothing: "+why,
 			"write the key where the inherited value has it, or remove it", s.node.Label(""))
@@ -106,18 +111,19 @@ func missing(s site, why string) diag.Diagnostic {
 		"write it where the inherited value is, or remove it", s.node.Label(""))
 }
 
-// noTarget warns of a directive that meets nothing. One that brings a value may be meant to add it, and gets a warning
-// only if another file has nearly the same path.
-func (l *Linter) noTarget(img *render.Image, s site) bool {
-	d := missing(s, "no cell inherits `"+s.path.String()+"`")
+// checkNoTarget defers a warning about s, a directive without an inherited value, and reports whether it did so. A
+// directive that supplies a value may be meant to add it, so it gets a warning only if another file has nearly the same
+// path.
+func (l *Linter) checkNoTarget(img *render.Image, s docValue) bool {
+	d := noTargetWarning(s, "no cell inherits `"+s.path.String()+"`")
 	bringsValue := d.Code == render.CodeNoTarget && !slices.Equal(s.node.Keys(), []string{directives.KeySort})
-	if other := l.outline(img).other(s.path, s.node); other != nil {
+	if other := l.outlineOf(img).fromOtherFile(s.path, s.node); other != nil {
 		if bringsValue {
 			return false
 		}
 		d.Labels = append(d.Labels, other.Label("merged later, or in other cells"))
 		d.Help = "move it to a fragment that is merged after this value, or remove it"
-	} else if meant := l.nearPath(img, s, !bringsValue); meant != "" {
+	} else if meant := l.suggestPath(img, s, !bringsValue); meant != "" {
 		d.Help = "did you mean `" + meant + "`?"
 		if bringsValue {
 			d.Help += " A new value needs no directive"
@@ -125,19 +131,20 @@ func (l *Linter) noTarget(img *render.Image, s site) bool {
 	} else if bringsValue {
 		return false
 	}
-	l.keep(d)
+	l.deferWarning(d)
 	return true
 }
 
-// nearPath returns the path of a value in another file that a site was probably meant for, or "".
-func (l *Linter) nearPath(img *render.Image, s site, loosely bool) string {
-	o := l.outline(img)
+// suggestPath returns the path of a value in another file that s was probably meant for, or "". It looks for typos
+// first, and if loosely is set, then also for keys that are merely similar.
+func (l *Linter) suggestPath(img *render.Image, s docValue, loosely bool) string {
+	o := l.outlineOf(img)
 	for i, similar := range []func(a, b string) bool{isKeyTypo, isSimilar} {
-		if i > 0 && !loosely || !l.affords(len(o.paths)) {
+		if i > 0 && !loosely || !l.spendBudget(len(o.paths)) {
 			break
 		}
 		for _, other := range o.paths {
-			if isNearPath(s.path, other, similar) && o.other(other, s.node) != nil {
+			if isNearPath(s.path, other, similar) && o.fromOtherFile(other, s.node) != nil {
 				return other.String()
 			}
 		}
@@ -146,18 +153,18 @@ func (l *Linter) nearPath(img *render.Image, s site, loosely bool) string {
 }
 
 // explainRemove adds the cause to the warnings about a `$remove` whose whole list is not inherited.
-func (l *Linter) explainRemove(img *render.Image, s site, inNewItem bool) {
+func (l *Linter) explainRemove(img *render.Image, s docValue, inNewItem bool) {
 	var notes []string
 	if inNewItem {
 		notes = []string{"the item around it is added as a new one: `$merge` changes an inherited item"}
-	} else if l.outline(img).other(s.path, s.node) == nil {
-		notes = near(l.nearPath(img, s, true))
+	} else if l.outlineOf(img).fromOtherFile(s.path, s.node) == nil {
+		notes = didYouMeanNotes(l.suggestPath(img, s, true))
 	}
 	for _, item := range s.node.Get(directives.KeyRemove).Items {
-		if e := l.effects[finding{render.CodeRemoveUnmatched, item.Span}]; e.isIdle() {
+		if e := l.effects[effectKey{render.CodeRemoveUnmatched, item.Span}]; e.isIdle() {
 			d := *e.warning
 			d.Notes = notes
-			l.keep(d)
+			l.deferWarning(d)
 		}
 	}
 }

@@ -20,8 +20,8 @@ import (
 )
 
 // Apply makes the changes. Compare must have found no error, and the directory must be locked (see [Lock]). Apply stops
-// at the first file that fails, and when ctx is done. Every file is then whole, old or new. progress is called after
-// each file; it may be nil. The error is that of ctx or a *diag.Diagnostic.
+// at the first file that fails, and when ctx is done. Every file then has its complete old or new content. progress is
+// called after each file; it may be nil. The error is that of ctx or a *diag.Diagnostic.
 //
 // Before the first change, Apply writes a manifest with the old and the new hash of each file. So the next run
 // recognizes all files, even if this one is killed.
@@ -37,19 +37,19 @@ func (c *Changes) Apply(ctx context.Context, progress func(done, total int)) err
 		return writeFault(c.want.Dir, ".", err)
 	}
 	defer c.root.Close()
-	needed := map[string]bool{".": true} // directories
-	for _, ch := range c.next {
-		addDirs(needed, ch.Path)
+	neededDirs := map[string]bool{".": true} // directories
+	for _, ch := range c.nextFiles {
+		addParentDirs(neededDirs, ch.Path)
 		if ch.config == nil && ch.entry().Kind == bundle.KindDirectory {
-			needed[ch.Path] = true
+			neededDirs[ch.Path] = true
 		}
 	}
-	c.removeTemps(maps.Clone(needed))
+	c.removeTemps(maps.Clone(neededDirs))
 	if c.upToDate {
 		return nil
 	}
-	if c.needed {
-		if err := c.rescueEdits(); err != nil {
+	if c.changesFiles {
+		if err := c.backUpEdits(); err != nil {
 			return err
 		}
 		if err := c.writeManifest(ctx, true); err != nil {
@@ -57,35 +57,37 @@ func (c *Changes) Apply(ctx context.Context, progress func(done, total int)) err
 		}
 	}
 	c.progress, c.predecessors = progress, c.findPredecessors()
-	c.remove(ctx, needed)
-	c.write(ctx)
+	c.removeStale(ctx, neededDirs)
+	c.writeFiles(ctx)
 	if c.err != nil {
 		return c.err
 	}
 	return c.writeManifest(context.WithoutCancel(ctx), false)
 }
 
-// removeTemps removes the temporary files of killed runs. Below the top directory there are some only if the manifest
-// was pending.
+// removeTemps deletes the temporary files that killed runs left in dirs and in the directories of the previous
+// manifest, which it adds to dirs. It searches subdirectories only if that manifest was pending, except for tailor's
+// own directories in an export.
 func (c *Changes) removeTemps(dirs map[string]bool) {
-	for _, e := range c.past.Files {
-		addDirs(dirs, e.Path)
+	for _, e := range c.prev.Files {
+		addParentDirs(dirs, e.Path)
 	}
 	for _, name := range c.alreadyGone {
-		addDirs(dirs, name)
+		addParentDirs(dirs, name)
 	}
-	dirs[layout.Record], dirs[rescueDir] = true, true
+	dirs[layout.RecordDir], dirs[backupDir] = true, true
 	for dir := range dirs {
-		if dir == "." || c.past.Pending || strings.HasPrefix(dir, bundle.Reserved) && c.committed {
-			for _, name := range temps(c.root, dir) {
+		if dir == "." || c.prev.Pending || strings.HasPrefix(dir, bundle.Reserved) && c.committed {
+			for _, name := range tempFilesIn(c.root, dir) {
 				_ = c.root.RemoveAll(name)
 			}
 		}
 	}
 }
 
-// change makes one change, unless an earlier one failed or ctx is done. It may be called concurrently.
-func (c *Changes) change(ctx context.Context, ch *Change, how func() error) {
+// applyOne calls apply to write or delete the file of ch, and records its error or reports progress. It does nothing
+// after an earlier failure or when ctx is done. It may be called concurrently.
+func (c *Changes) applyOne(ctx context.Context, ch *Change, apply func() error) {
 	c.mu.Lock()
 	c.err = cmp.Or(c.err, ctx.Err())
 	failed := c.err != nil
@@ -93,7 +95,7 @@ func (c *Changes) change(ctx context.Context, ch *Change, how func() error) {
 	if failed {
 		return
 	}
-	err := how()
+	err := apply()
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if err != nil {
@@ -107,48 +109,49 @@ func (c *Changes) change(ctx context.Context, ch *Change, how func() error) {
 	}
 }
 
-// remove removes stale files and directories that become empty. It runs before write, because a new file can have the
-// path of such a directory.
-func (c *Changes) remove(ctx context.Context, needed map[string]bool) {
+// removeStale deletes stale files, and the directories that become empty unless they are in neededDirs. It runs before
+// writeFiles, because a new file can have the path of such a directory.
+func (c *Changes) removeStale(ctx context.Context, neededDirs map[string]bool) {
 	for _, name := range c.alreadyGone {
-		removeDirs(c.root, name, needed)
+		removeEmptyParents(c.root, name, neededDirs)
 	}
 	for _, ch := range c.Files {
 		if ch.Status == Stale {
-			c.change(ctx, ch, func() error {
-				err := c.isAsSeen(ch)
+			c.applyOne(ctx, ch, func() error {
+				err := c.checkUnmodified(ch)
 				if err == nil {
 					err = c.root.Remove(ch.Path)
 				}
 				if err != nil && !errors.Is(err, fs.ErrNotExist) {
 					return err
 				}
-				removeDirs(c.root, ch.Path, needed)
+				removeEmptyParents(c.root, ch.Path, neededDirs)
 				return nil
 			})
 		}
 	}
 }
 
-// isAsSeen returns an error if a file is not the one that Compare saw.
-func (c *Changes) isAsSeen(ch *Change) error {
+// checkUnmodified returns errConcurrentChange if the file of ch is not the one that Compare inspected, or the error of
+// Lstat.
+func (c *Changes) checkUnmodified(ch *Change) error {
 	seen := bundle.FileSet{}
-	seen.Add(ch.info)
+	seen.Add(ch.oldInfo)
 	info, err := c.root.Lstat(ch.Path)
 	if err == nil && !seen.Has(info) {
-		err = errMeanwhile
+		err = errConcurrentChange
 	}
 	return err
 }
 
-// write writes the new and the changed files. A new directory at the top gets its name when it is complete: renaming
-// each of its files takes as long as writing them.
-func (c *Changes) write(ctx context.Context) {
+// writeFiles writes the new and the changed files in parallel. A new top-level directory is filled under a temporary
+// name and renamed once, because renaming each of its files takes as long as writing them.
+func (c *Changes) writeFiles(ctx context.Context) {
 	var files []*Change
 	made := map[string]bool{".": true}
-	c.unnamed = map[string]string{}
+	c.tempDirs = map[string]string{}
 	for _, ch := range c.Files {
-		if ch.stale != nil || ch.Status == Unchanged {
+		if ch.prevEntry != nil || ch.Status == Unchanged {
 			continue
 		}
 		files = append(files, ch)
@@ -163,23 +166,23 @@ func (c *Changes) write(ctx context.Context) {
 			}
 		}
 	}
-	dirs := make([]directory, runtime.GOMAXPROCS(0))
+	dirs := make([]workerDir, runtime.GOMAXPROCS(0))
 	work.Parallel(len(files), len(dirs), func(worker, i int) {
-		c.change(ctx, files[i], func() error { return c.place(files[i], &dirs[worker]) })
+		c.applyOne(ctx, files[i], func() error { return c.writeWanted(files[i], &dirs[worker]) })
 	})
 	for _, dir := range dirs {
 		_ = dir.Close() // nothing was written to the directory itself
 	}
-	c.nameDirs()
+	c.renameTempDirs()
 }
 
-// nameDirs gives the new directories their names, or removes them after an error.
-func (c *Changes) nameDirs() {
-	for _, name := range slices.Sorted(maps.Keys(c.unnamed)) {
-		temp := c.unnamed[name]
+// renameTempDirs gives the new top-level directories their final names, or deletes them after an error.
+func (c *Changes) renameTempDirs() {
+	for _, name := range slices.Sorted(maps.Keys(c.tempDirs)) {
+		temp := c.tempDirs[name]
 		if c.err == nil && temp != "" {
 			if err := c.root.Rename(temp, name); errors.Is(err, fs.ErrExist) || errors.Is(err, syscall.ENOTDIR) {
-				c.err = writeFault(c.want.Dir, name, errMeanwhile)
+				c.err = writeFault(c.want.Dir, name, errConcurrentChange)
 			} else if err != nil {
 				c.err = writeFault(c.want.Dir, name, err)
 			}
@@ -190,20 +193,21 @@ func (c *Changes) nameDirs() {
 	}
 }
 
-// makeDir creates a directory, under a temporary name if nothing at the top has its name.
+// makeDir creates dir and its parents. If its top-level directory does not exist yet, that one gets a temporary name,
+// which is recorded in tempDirs.
 func (c *Changes) makeDir(dir string) error {
 	top, _, _ := strings.Cut(dir, "/")
-	if _, known := c.unnamed[top]; !known {
-		c.unnamed[top] = ""
+	if _, known := c.tempDirs[top]; !known {
+		c.tempDirs[top] = ""
 		if _, err := c.root.Lstat(top); errors.Is(err, fs.ErrNotExist) {
-			c.unnamed[top] = tempPrefix + rand.Text()
+			c.tempDirs[top] = tempPrefix + rand.Text()
 		}
 	}
-	return c.root.MkdirAll(c.current(dir), 0o777)
+	return c.root.MkdirAll(c.stagingPath(dir), 0o777)
 }
 
-// current returns the path of a directory while files are written.
-func (c *Changes) current(dir string) string {
+// stagingPath returns the path of dir while files are written, when its top-level directory may have a temporary name.
+func (c *Changes) stagingPath(dir string) string {
 	top, _, _ := strings.Cut(dir, "/")
-	return cmp.Or(c.unnamed[top], top) + dir[len(top):]
+	return cmp.Or(c.tempDirs[top], top) + dir[len(top):]
 }

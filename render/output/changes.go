@@ -15,23 +15,23 @@ type Changes struct {
 	// Files are the wanted files in their order, configs before assets, and then the stale ones.
 	Files []*Change
 
-	want       Want
-	committed  bool // the directory is that of an export
-	objections []diag.Diagnostic
-	needed     bool // a file is to be written or removed
-	upToDate   bool // no file and no manifest is to be written
-	leftovers  bool // there are temporary files or a lock, of a killed run or of one at work
+	want         Want
+	committed    bool              // the directory is that of an export
+	objections   []diag.Diagnostic // see [Changes.Objections]
+	changesFiles bool              // at least one file must be written or deleted
+	upToDate     bool              // neither a file nor the manifest needs to change
+	leftovers    bool              // a killed or running process left a lock or temporary files
 
-	past         *bundle.Manifest  // the manifest that was found, without the wanted files
-	pastSum      string            // hash of its text, or ""
-	next         []*Change         // the files of the next manifest, sorted by path
-	alreadyGone  []string          // stale files that do not exist any more
-	root         *os.Root          // nil when the directory does not exist
-	unnamed      map[string]string // the temporary names of directories that Apply makes, by name; "" if one exists
+	prev         *bundle.Manifest  // the previous manifest, without the entries of wanted files
+	prevSum      string            // hash of the previous manifest, or "" if there is none
+	nextFiles    []*Change         // the files of the next manifest, sorted by path
+	alreadyGone  []string          // paths in the previous manifest that need no deletion
+	root         *os.Root          // the output directory; nil if it does not exist
+	tempDirs     map[string]string // top-level directory to its temporary name; "" if it exists
 	predecessors predecessors
 
 	mu       sync.Mutex
-	done     int
+	done     int // number of files that Apply has written or deleted
 	progress func(done, total int)
 	err      error // the first error of Apply
 }
@@ -48,18 +48,18 @@ type Change struct {
 	// Done is true if Apply changed the file.
 	Done bool
 
-	config   *bundle.Config // one of these three is set
-	asset    *bundle.Asset
-	stale    *bundle.Entry
-	old      string      // hash of the existing file, if it is to be replaced or removed
-	info     fs.FileInfo // of the existing file
-	mode     bool        // only the permissions differ
-	left     bool        // the existing file is not tailor's, and stays
-	rescue   bool        // a copy of the existing file is kept
-	line     packed.Text // its entry, from the pending manifest to the final one
-	accepted string      // hash of the existing file, if it stays with the wanted data in a person's layout
-	verdict  *Case       // of an exported config that differs
-	listed   *record     // nil if the old manifest does not have the file
+	config       *bundle.Config // exactly one of config, asset and prevEntry is set
+	asset        *bundle.Asset
+	prevEntry    *bundle.Entry // for a listed file that the bundle does not have
+	oldSum       string        // hash of the existing file, if it is to be replaced or removed
+	oldInfo      fs.FileInfo   // of the existing file
+	modeOnly     bool          // only the permissions differ
+	keepExisting bool          // the existing file is the user's, and is not replaced
+	backUp       bool          // back up the existing file before replacing or deleting it
+	cachedJSON   packed.Text   // its entry in the pending manifest, reused for the final one
+	acceptedSum  string        // hash of an existing file that is kept: only its layout differs
+	verdict      *Case         // the decided case of an exported config that differs
+	recorded     *recordedSums // its hashes in the previous manifest; nil if it is not listed
 }
 
 // kind returns the kind of a wanted file in the manifest.
@@ -75,18 +75,18 @@ func (ch *Change) entry() bundle.Entry {
 	switch {
 	case ch.config != nil:
 		e := ch.config.Entry()
-		if e.Old = ch.accepted; ch.customText() != nil {
+		if e.Old = ch.acceptedSum; ch.customText() != nil {
 			e.Old = bundle.Sum(ch.customText())
 		}
 		return e
 	case ch.asset != nil:
 		return ch.asset.Entry()
 	}
-	return *ch.stale
+	return *ch.prevEntry
 }
 
-// Objections returns an error that names all files in the way that tailor did not write, and warnings about edited
-// files. After an error, do not call Apply.
+// Objections returns warnings about edited files, an error that names all files which block an output path and which
+// tailor did not write, and the Objection of each [Case]. If one of them is an error, do not call Apply.
 func (c *Changes) Objections() []diag.Diagnostic { return c.objections }
 
 // Idle reports whether Apply has nothing to do.
@@ -96,8 +96,8 @@ func (c *Changes) Idle() bool { return c.upToDate && !c.leftovers }
 func (c *Changes) Unchanged() bool {
 	file, sum, _ := openManifest(c.want.Dir)
 	_ = file.Close()
-	return sum == c.pastSum
+	return sum == c.prevSum
 }
 
 // Current reports whether the manifest is unchanged and no run was pending.
-func (c *Changes) Current() bool { return c.Unchanged() && !c.past.Pending }
+func (c *Changes) Current() bool { return c.Unchanged() && !c.prev.Pending }

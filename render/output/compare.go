@@ -23,30 +23,30 @@ import (
 type comparison struct {
 	*Changes
 
-	faults   []diag.Diagnostic
-	pastFile *os.File        // the old manifest, or nil
-	matched  bool            // it is the one that the wanted files make
-	damaged  bool            // it cannot be read, and Force replaces it
-	wanted   []*Change       // sorted by path
-	own      bundle.FileSet  // the existing files at wanted paths
-	toRemove map[string]bool // the stale files and the directories around them, which will be removed
-	freed    map[string]bool // the stale files alone
-	toCopy   []string        // the stale configs of which the review wants a copy
+	faults        []diag.Diagnostic
+	prevFile      *os.File        // the previous manifest, or nil
+	prevMatches   bool            // the wanted files produce exactly the previous manifest
+	prevDamaged   bool            // the previous manifest cannot be parsed, and Force replaces it
+	wanted        []*Change       // sorted by path
+	atWantedPaths bundle.FileSet  // the existing files at wanted paths, if any file may be stale
+	toRemove      map[string]bool // the stale files to delete, and their parent directories
+	filesToRemove map[string]bool // toRemove without the parent directories
+	toBackUp      []string        // the stale configs that the review wants backed up
 
-	buildCopies func() map[string]string // see readCopies
+	buildCopies func() map[string]string // memoizes readBuildCopies
 
 	orphans      []*Case // the exported configs that no cell makes
 	manifestOnly bool    // the cases were decided by the manifest alone, and orphans were not looked at
 }
 
-// Compare finds out what Apply would change in a directory. It changes nothing. If it returns diagnostics, the directory
-// cannot be written, and the changes must not be used. Exported configs are judged by the manifest alone.
+// Compare finds out what Apply would change in a directory. It changes nothing. If it returns diagnostics, the
+// directory cannot be written, and the changes must not be used. Exported configs are judged by the manifest alone.
 func Compare(want Want) (*Changes, []diag.Diagnostic) {
 	changes, faults, _ := CompareContext(context.Background(), want) // that context never ends
 	return changes, faults
 }
 
-// CompareContext is [Compare] until a context ends. The error is that of the context.
+// CompareContext is like [Compare], but stops when ctx is done. The error is that of ctx.
 func CompareContext(ctx context.Context, want Want) (*Changes, []diag.Diagnostic, error) {
 	in := Inspect(ctx, want)
 	in.decideByManifest()
@@ -60,27 +60,27 @@ type Inspection struct {
 
 	comparison *comparison
 	files      []*Change
-	existing   []*found // for each of files; nil if the directory or its manifest cannot be used
-	err        error    // of the context
+	existing   []*existingFile // for each of files; nil if the directory or its manifest cannot be used
+	err        error           // of the context
 }
 
 // Inspect reads a directory and its manifest, for a caller that knows more about exported configs than the manifest
 // does. Decide each of the Cases, then call [Inspection.Changes], which also closes the directory.
 func Inspect(ctx context.Context, want Want) *Inspection {
 	c := &comparison{
-		Changes: &Changes{want: want, committed: layout.Owner(want.Command).IsCommitted(), past: &bundle.Manifest{}},
-		own:     bundle.FileSet{}, toRemove: map[string]bool{}, freed: map[string]bool{},
+		Changes:       &Changes{want: want, committed: layout.Owner(want.Command).IsCommitted(), prev: &bundle.Manifest{}},
+		atWantedPaths: bundle.FileSet{}, toRemove: map[string]bool{}, filesToRemove: map[string]bool{},
 	}
-	c.buildCopies = sync.OnceValue(func() map[string]string { return readCopies(want.Dir) })
+	c.buildCopies = sync.OnceValue(func() map[string]string { return readBuildCopies(want.Dir) })
 	in := &Inspection{comparison: c}
 	var manifestErr error
-	c.pastFile, c.pastSum, manifestErr = openManifest(want.Dir)
+	c.prevFile, c.prevSum, manifestErr = openManifest(want.Dir)
 	if err := c.openDir(); err != nil {
-		c.faults = append(c.faults, obstacle(want.Dir, ".", err))
+		c.faults = append(c.faults, blockedPathFault(want.Dir, ".", err))
 		return in
 	}
-	in.files = c.files()
-	if c.readPast(ctx, manifestErr); len(c.faults) > 0 {
+	in.files = c.wantedFiles()
+	if c.readPreviousManifest(ctx, manifestErr); len(c.faults) > 0 {
 		in.err = ctx.Err()
 		return in
 	}
@@ -94,7 +94,7 @@ func Inspect(ctx context.Context, want Want) *Inspection {
 // Changes completes the comparison, and returns what [CompareContext] does. Call it once.
 func (in *Inspection) Changes(ctx context.Context) (*Changes, []diag.Diagnostic, error) {
 	c := in.comparison
-	defer c.pastFile.Close()
+	defer c.prevFile.Close()
 	if c.root != nil {
 		defer c.root.Close()
 	}
@@ -107,10 +107,10 @@ func (in *Inspection) Changes(ctx context.Context) (*Changes, []diag.Diagnostic,
 			c.objections = append(c.objections, *k.Objection)
 		}
 	}
-	stale := c.unwanted()
+	stale := c.findStale()
 	c.Files = in.files[:0]
 	for i, ch := range in.files {
-		if ch.left = in.existing[i] != nil && !c.decide(ch, *in.existing[i]); !ch.left {
+		if ch.keepExisting = in.existing[i] != nil && !c.setStatus(ch, *in.existing[i]); !ch.keepExisting {
 			c.Files = append(c.Files, ch)
 		}
 	}
@@ -131,12 +131,13 @@ func (c *comparison) openDir() error {
 		return err
 	}
 	_, lockErr := root.Lstat(lockName)
-	c.root, c.leftovers = root, lockErr == nil || len(temps(root, ".")) > 0
+	c.root, c.leftovers = root, lockErr == nil || len(tempFilesIn(root, ".")) > 0
 	return nil
 }
 
-// files returns the wanted files in their order.
-func (c *comparison) files() []*Change {
+// wantedFiles returns a Change for each file of the bundle, configs before assets. It also stores them in c.wanted,
+// sorted by path.
+func (c *comparison) wantedFiles() []*Change {
 	files := make([]*Change, 0, len(c.want.Configs)+len(c.want.Assets))
 	for i := range c.want.Configs {
 		config := &c.want.Configs[i]
@@ -146,7 +147,7 @@ func (c *comparison) files() []*Change {
 		if a.Config != nil {
 			files = append(files, &Change{Path: a.Path, Image: a.Config.Cell.Image.Name, config: a.Config})
 		} else if !c.want.InPlace {
-			files = append(files, &Change{Path: a.Path, asset: c.placed(a)})
+			files = append(files, &Change{Path: a.Path, asset: c.withRelativeLink(a)})
 		}
 	}
 	c.wanted = slices.Clone(files)
@@ -154,9 +155,9 @@ func (c *comparison) files() []*Change {
 	return files
 }
 
-// placed returns an asset for this directory. A link is relative, so that it works where the workspace is mounted into
-// a container; its sum is that of its text.
-func (c *comparison) placed(a *bundle.Asset) *bundle.Asset {
+// withRelativeLink returns a itself or, if a is a symbolic link, a copy whose target is relative, so that the link
+// works where the workspace is mounted into a container. The Sum of the copy is the hash of that target path.
+func (c *comparison) withRelativeLink(a *bundle.Asset) *bundle.Asset {
 	if a.Target == "" {
 		return a
 	}
@@ -171,7 +172,7 @@ func (c *comparison) placed(a *bundle.Asset) *bundle.Asset {
 
 func byPath(a, b *Change) int { return strings.Compare(a.Path, b.Path) }
 
-// lookup returns the file with a path among sorted ones, or nil.
+// lookup returns the file whose path is name, or nil. sorted must be sorted by path.
 func lookup(sorted []*Change, name string) *Change {
 	if i, ok := slices.BinarySearchFunc(sorted, &Change{Path: name}, byPath); ok {
 		return sorted[i]
@@ -185,18 +186,18 @@ func (c *comparison) warn(code diag.Code, name, what, help string) {
 	c.objections = append(c.objections, diag.Warn(code, source.NewOutputPath(name).Whole(), "`"+name+"` "+what, help))
 }
 
-// summarize finds out whether there is anything to do, and reports all files in the way that tailor did not write in
-// one error.
+// summarize sets changesFiles, nextFiles and upToDate. Unless Force is set, it adds one objection that names all
+// Foreign files to which the review has not objected.
 func (c *comparison) summarize(ctx context.Context) {
 	var labels []diag.Label
 	for _, ch := range c.Files {
-		c.needed = c.needed || ch.Status != Unchanged && ch.Status != EditedStale
+		c.changesFiles = c.changesFiles || ch.Status != Unchanged && ch.Status != EditedStale
 		if ch.Status == Foreign && (ch.verdict == nil || ch.verdict.Objection == nil) {
 			at := source.NewOutputPath(filepath.Join(c.want.Dir, ch.Path))
 			labels = append(labels, diag.Label{Span: at.Whole()})
 		}
 	}
-	c.listNext(ctx)
+	c.buildNextManifest(ctx)
 	if labels == nil || c.want.Force {
 		return
 	}
@@ -212,12 +213,12 @@ func (c *comparison) summarize(ctx context.Context) {
 	c.objections = append(c.objections, d)
 }
 
-// listNext finds the files of the next manifest, and whether all is up to date.
-func (c *comparison) listNext(ctx context.Context) {
+// buildNextManifest adds the wanted files to nextFiles, except those with keepExisting, and sets upToDate.
+func (c *comparison) buildNextManifest(ctx context.Context) {
 	all := len(c.wanted)
-	c.next = append(slices.DeleteFunc(c.wanted, func(ch *Change) bool { return ch.left }), c.next...)
-	slices.SortFunc(c.next, byPath)
-	c.next = slices.CompactFunc(c.next, func(a, b *Change) bool { return a.Path == b.Path })
-	c.upToDate = !c.needed && (c.matched && len(c.next) == all || len(c.next) == 0 && c.pastSum == "" && !c.damaged ||
-		c.isPast(ctx, c.next) || c.hasSameData(ctx))
+	c.nextFiles = append(slices.DeleteFunc(c.wanted, func(ch *Change) bool { return ch.keepExisting }), c.nextFiles...)
+	slices.SortFunc(c.nextFiles, byPath)
+	c.nextFiles = slices.CompactFunc(c.nextFiles, func(a, b *Change) bool { return a.Path == b.Path })
+	c.upToDate = !c.changesFiles && (c.prevMatches && len(c.nextFiles) == all || len(c.nextFiles) == 0 && c.prevSum == "" && !c.prevDamaged ||
+		c.matchesPrevious(ctx, c.nextFiles) || c.isPreviousReformatted(ctx))
 }

@@ -9,32 +9,33 @@ import (
 	"tailor/render/bundle"
 )
 
-// decide sets the status of a wanted file. It returns false if tailor leaves the path to the file that is there.
-func (c *comparison) decide(ch *Change, at found) bool {
-	if c.freed[ch.Path] || at.info == nil && at.err == nil {
+// setStatus sets the status of the wanted file ch from what exists at its path, or adds a fault if the path is blocked.
+// It returns false if the existing file is the user's and is kept in place of ch.
+func (c *comparison) setStatus(ch *Change, existing existingFile) bool {
+	if c.filesToRemove[ch.Path] || existing.info == nil && existing.err == nil {
 		if !c.want.Record {
 			ch.Status = Missing
 		}
 		return true
 	}
-	same := at.err == nil && at.sum == ch.sum()
-	if ch.asset != nil && c.leaves(ch, at, same) {
+	same := existing.err == nil && existing.sum == ch.sum()
+	if ch.asset != nil && c.keepsExistingFile(ch, existing, same) {
 		return false
 	}
-	if at.info != nil && c.want.Sources.Has(at.info) {
-		at.err = errIsSource
+	if existing.info != nil && c.want.Sources.Has(existing.info) {
+		existing.err = errIsSource
 	}
 	switch {
-	case at.err != nil:
+	case existing.err != nil:
 		ch.Status = Missing
-		if !c.willBeRemoved(ch.Path, at.err) {
-			c.faults = append(c.faults, obstacle(c.want.Dir, ch.Path, at.err))
+		if !c.willBeRemoved(ch.Path, existing.err) {
+			c.faults = append(c.faults, blockedPathFault(c.want.Dir, ch.Path, existing.err))
 		}
 	case !same:
-		ch.old, ch.info = at.sum, at.info
-		c.differs(ch)
-	case ch.asset != nil && copyMode(at.info.Mode()) != copyMode(ch.asset.Mode):
-		ch.Status, ch.mode, ch.info = Changed, true, at.info
+		ch.oldSum, ch.oldInfo = existing.sum, existing.info
+		c.setDifferingStatus(ch)
+	case ch.asset != nil && copyMode(existing.info.Mode()) != copyMode(ch.asset.Mode):
+		ch.Status, ch.modeOnly, ch.oldInfo = Changed, true, existing.info
 	}
 	return true
 }
@@ -47,14 +48,15 @@ func (ch *Change) sum() string {
 	return ch.asset.Sum
 }
 
-// leaves reports whether the file at the path of an asset stays: it is the original, or a base image or generated file
-// that the user put there.
-func (c *comparison) leaves(ch *Change, at found, same bool) bool {
+// keepsExistingFile reports whether the file at the path of the asset ch must be left alone: it is the original of the
+// asset, or a base image or generated file that the user put there. It warns about the latter, unless Force replaces
+// the file. same says whether the file has the wanted content.
+func (c *comparison) keepsExistingFile(ch *Change, existing existingFile, same bool) bool {
 	if same {
-		return c.want.Sources.Has(at.info) || c.want.Overlaps && ch.listed == nil
+		return c.want.Sources.Has(existing.info) || c.want.Overlaps && ch.recorded == nil
 	}
-	isUsers := ch.listed == nil || ch.kind() == bundle.KindLink && !ch.listed.knows(at.sum)
-	if !ch.asset.Optional || !isUsers || c.isBuildCopy(ch.Path, at.sum) || c.willBeRemoved(ch.Path, at.err) {
+	isUsers := ch.recorded == nil || ch.kind() == bundle.KindLink && !ch.recorded.hasSum(existing.sum)
+	if !ch.asset.Optional || !isUsers || c.isBuildCopy(ch.Path, existing.sum) || c.willBeRemoved(ch.Path, existing.err) {
 		return false
 	}
 	if c.isOriginal(ch.Path) {
@@ -67,10 +69,10 @@ func (c *comparison) leaves(ch *Change, at found, same bool) bool {
 	return !c.want.Force
 }
 
-// readCopies returns the SHA-256 of the generated files that the build script has copied into a directory, by path. The
-// script appends a line for each copy.
-func readCopies(dir string) map[string]string {
-	text, _ := os.ReadFile(filepath.Join(dir, bundle.Reserved+"copies")) // mostly there is none
+// readBuildCopies returns the SHA-256 of the generated files that the build script has copied into a directory, by
+// path. The script appends a line for each copy.
+func readBuildCopies(dir string) map[string]string {
+	text, _ := os.ReadFile(filepath.Join(dir, bundle.Reserved+"copies")) // the file usually does not exist
 	sums := map[string]string{}
 	for line := range strings.SplitSeq(string(text), "\n") {
 		sum, name, _ := strings.Cut(line, " ")
@@ -79,36 +81,39 @@ func readCopies(dir string) map[string]string {
 	return sums
 }
 
-// isBuildCopy reports whether a file is as the last build has copied it. Such a file is not the user's.
+// isBuildCopy reports whether the build script last copied a file with the hash sum to the path name. Such a file is
+// not the user's.
 func (c *comparison) isBuildCopy(name, sum string) bool {
 	return sum != "" && c.buildCopies()[name] == sum
 }
 
-// isOriginal reports whether a path in the directory leads to the source of the asset with that path.
+// isOriginal reports whether the path name resolves to the same file in the output directory and in the workspace.
 func (c *comparison) isOriginal(name string) bool {
-	there, _ := os.Stat(filepath.Join(c.want.Dir, name))
+	inOutput, _ := os.Stat(filepath.Join(c.want.Dir, name))
 	source, _ := os.Stat(filepath.Join(c.want.Bundle.Dir, name))
-	return os.SameFile(there, source)
+	return os.SameFile(inOutput, source)
 }
 
-// differs sets the status of a file that has other content.
-func (c *comparison) differs(ch *Change) {
+// setDifferingStatus sets the status of ch, whose existing file has other content: Changed if tailor wrote that
+// content, Foreign if the manifest does not list the file, and otherwise Edited, with a warning. The verdict of a
+// review takes precedence, and [Want.Record] leaves the file as it is.
+func (c *comparison) setDifferingStatus(ch *Change) {
 	switch {
 	case ch.verdict != nil:
 		c.applyVerdict(ch, ch.verdict)
 	case c.want.Record:
-		ch.old, ch.info = "", nil
-	case ch.listed != nil && ch.listed.knows(ch.old), ch.asset != nil && c.isBuildCopy(ch.Path, ch.old):
+		ch.oldSum, ch.oldInfo = "", nil
+	case ch.recorded != nil && ch.recorded.hasSum(ch.oldSum), ch.asset != nil && c.isBuildCopy(ch.Path, ch.oldSum):
 		ch.Status = Changed
-	case ch.listed == nil:
+	case ch.recorded == nil:
 		ch.Status = Foreign
 	case ch.asset != nil:
 		ch.Status = Edited
-		c.warn(render.CodeEdited, ch.Path, overwrites, "make the change in the file that it is a copy of")
+		c.warn(render.CodeEdited, ch.Path, overwriteWarning, "make the change in the file that it is a copy of")
 	default:
 		ch.Status = Edited
-		c.warn(render.CodeEdited, ch.Path, overwrites, "make the change in `image.yaml` or a fragment")
+		c.warn(render.CodeEdited, ch.Path, overwriteWarning, "make the change in `image.yaml` or a fragment")
 	}
 }
 
-const overwrites = "was edited: rendering overwrites it"
+const overwriteWarning = "was edited: rendering overwrites it"

@@ -26,76 +26,79 @@ func CheckDepfile(name, stamp string) *diag.Diagnostic {
 	}
 	old, err := os.ReadFile(name)
 	switch {
-	case !spelt(stamp):
-		return refuse(stamp, "make and ninja cannot read the name `"+diag.Clean(stamp)+"`",
+	case !isMakeSafe(stamp):
+		return depfileFault(stamp, "make and ninja cannot read the name `"+diag.Clean(stamp)+"`",
 			"give `--stamp` a name of letters, digits, dots and dashes")
 	case name == "":
 	case filepath.Clean(name) == filepath.Clean(stamp):
-		return refuse(name, "the dependency file and the stamp are one file, `"+name+"`", "give each a name of its own")
+		return depfileFault(name, "the dependency file and the stamp are one file, `"+name+"`", "give each a name of its own")
 	case err != nil && !errors.Is(err, fs.ErrNotExist):
 		return writeFault(filepath.Dir(name), filepath.Base(name), err)
 	case len(old) == 0 && filepath.Ext(name) != ".yaml":
 	case err == nil && !strings.HasPrefix(string(old), escapeMake(stamp)+":"):
-		return refuse(name, "`"+name+"` exists, and is not a dependency file for `"+stamp+"`",
+		return depfileFault(name, "`"+name+"` exists, and is not a dependency file for `"+stamp+"`",
 			"give `--depfile` another name, or remove the file")
 	}
 	return nil
 }
 
-// checkName returns an error if no file may be written at a path. It may be "".
+// checkName returns an error if name, the value of flag, is an existing file that is not regular, is reserved by
+// tailor, or is in `.git`. An empty name is accepted.
 func checkName(flag, name string) *diag.Diagnostic {
 	help := "give `" + flag + "` another name"
 	info, err := os.Stat(name)
 	switch {
 	case name == "":
 	case err == nil && !info.Mode().IsRegular():
-		return refuse(name, "`"+name+"` is not a regular file", help)
+		return depfileFault(name, "`"+name+"` is not a regular file", help)
 	case strings.HasPrefix(filepath.Base(name), bundle.Reserved):
-		return refuse(name, "`"+name+"` is a name that tailor reserves", help)
+		return depfileFault(name, "`"+name+"` is a name that tailor reserves", help)
 	case render.InGit(render.WithoutLinks(name)):
-		return refuse(name, "cannot write `"+name+"`: "+errIsGit.Error(), help)
+		return depfileFault(name, "cannot write `"+name+"`: "+errIsGit.Error(), help)
 	}
 	return nil
 }
 
-func refuse(name, message, help string) *diag.Diagnostic {
+func depfileFault(name, message, help string) *diag.Diagnostic {
 	d := diag.New(CodeDepfile, source.NewOutputPath(name).Whole(), message, help)
 	return &d
 }
 
-// Depfile writes a dependency file for make and ninja: a rule with the stamp as its target and the inputs as
-// prerequisites, and an empty rule for each input, so that make goes on when the input was removed. It returns the
-// inputs whose names make or ninja cannot read. The file names a link to each of them, which both programs follow.
-func Depfile(name, stamp string, inputs []string) (unspelt []string, err error) {
+// Depfile writes the dependency file name for make and ninja: a rule with stamp as its target and inputs as
+// prerequisites, and an empty rule for each input, so that make continues if an input was deleted. It returns the
+// inputs whose names make or ninja cannot parse. For each of these the rule names a symbolic link to it, which both
+// programs follow.
+func Depfile(name, stamp string, inputs []string) (linked []string, err error) {
 	rule, empty := []byte(escapeMake(stamp)+":"), []byte("\n")
 	dir := filepath.Join(filepath.Dir(stamp), bundle.Reserved+"links-"+filepath.Base(stamp))
 	links := map[string]string{}
 	for _, in := range inputs {
-		if !spelt(in) {
-			link := bundle.Sum([]byte(in))[:linkName]
-			unspelt, links[link] = append(unspelt, in), in
+		if !isMakeSafe(in) {
+			link := bundle.Sum([]byte(in))[:linkNameLen]
+			linked, links[link] = append(linked, in), in
 			in = filepath.Join(dir, link)
 		}
 		in = escapeMake(in)
 		rule, empty = append(rule, " \\\n "+in...), append(empty, in+":\n"...)
 	}
 	if err := writeLinks(dir, links); err != nil {
-		return unspelt, writeFault(dir, ".", err)
+		return linked, writeFault(dir, ".", err)
 	}
-	return unspelt, Replace(name, append(rule, empty...))
+	return linked, Replace(name, append(rule, empty...))
 }
 
-// linkName is the length of the name of a link to an input.
-const linkName = 32
+// linkNameLen is the length of the name of a link to an input.
+const linkNameLen = 32
 
-// writeLinks replaces the links in a directory. The targets, by the names of the links, start at the current directory.
+// writeLinks replaces the symbolic links that [Depfile] keeps in dir. targets maps the name of each link to a path
+// relative to the current directory. Without targets, dir is removed if it is empty.
 func writeLinks(dir string, targets map[string]string) error {
 	if info, err := os.Lstat(dir); err == nil && !info.IsDir() {
 		return errIsFile
 	}
 	entries, _ := os.ReadDir(dir) // most stamps have none
 	for _, e := range entries {
-		if e.Type() == fs.ModeSymlink && len(e.Name()) == linkName {
+		if e.Type() == fs.ModeSymlink && len(e.Name()) == linkNameLen {
 			_ = os.Remove(filepath.Join(dir, e.Name())) // Symlink fails if that matters
 		}
 	}
@@ -123,9 +126,10 @@ func escapeMake(name string) string {
 	return strings.NewReplacer(` `, `\ `, `#`, `\#`, `$`, `$$`, `:`, `\:`).Replace(name)
 }
 
-// spelt reports whether make and ninja can read a path. Patterns, separators of rules, and spaces at the end cannot be
-// escaped for both. Both take the `\x` of systemd's unit names as it is.
-func spelt(name string) bool {
+// isMakeSafe reports whether both make and ninja can parse the path name after escapeMake. Glob characters, rule
+// separators and trailing spaces cannot be escaped in a way that suits both. Both read the `\x` of systemd's unit names
+// literally.
+func isMakeSafe(name string) bool {
 	name = strings.ReplaceAll(name, `\x`, "x")
 	return utf8.ValidString(name) && !strings.ContainsAny(name, "\\;|%*?[]()=&'\"`<>^\t\n\r") &&
 		!strings.HasPrefix(name, "~") && !strings.HasSuffix(name, " ")

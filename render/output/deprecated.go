@@ -26,7 +26,7 @@ func (in *Inspection) decideByManifest() {
 		k.State = k.stateByManifest()
 		if k.Config != nil && !c.want.Record && (!c.want.Accept || k.State != InSync) {
 			k.Next = k.Config.Content(nil)
-			k.Copy = c.manifestOnly && k.Text != nil && !k.Printed && hasOwnComment(k.Text, k.Next)
+			k.Copy = c.manifestOnly && k.Text != nil && !k.Printed && hasExtraComment(k.Text, k.Next)
 		}
 	}
 	if !c.manifestOnly && c.committed && len(c.faults) == 0 && in.err == nil {
@@ -56,8 +56,8 @@ func (k *Case) stateByManifest() State {
 	return BothChanged
 }
 
-// hasOwnComment reports whether text has a line with a `#` that other lacks.
-func hasOwnComment(text, other []byte) bool {
+// hasExtraComment reports whether text has a line that contains `#` and that other lacks. Indentation is ignored.
+func hasExtraComment(text, other []byte) bool {
 	known := map[string]bool{}
 	for line := range bytes.Lines(other) {
 		known[string(bytes.TrimSpace(line))] = true

@@ -49,11 +49,11 @@ type Drift struct {
 // Drifts returns the states of the wanted configs in their order. In a full run, configs that no cell makes follow.
 // Call it before Apply.
 func (c *Changes) Drifts() []Drift {
-	files := only(c.Files, func(ch *Change) bool { return ch.config != nil })
+	files := filterChanges(c.Files, func(ch *Change) bool { return ch.config != nil })
 	out := make([]Drift, len(files))
 	work.Parallel(len(files), runtime.GOMAXPROCS(0), func(_, i int) { out[i] = c.drift(files[i]) })
 	if c.want.Full {
-		return slices.Concat(out, c.unlistedConfigs(slices.Concat(c.next, c.Files)))
+		return slices.Concat(out, c.unlistedConfigs(slices.Concat(c.nextFiles, c.Files)))
 	}
 	return out
 }
@@ -63,10 +63,10 @@ func (c *Changes) drift(ch *Change) Drift {
 	switch {
 	case ch.verdict != nil:
 		return ch.verdict.Drift
-	case ch.Status != Missing && ch.old == "":
+	case ch.Status != Missing && ch.oldSum == "":
 		return Drift{Path: ch.Path, Slug: ch.config.Output.Slug, Config: ch.config, Text: ch.config.Content(nil)}
 	}
-	k := c.caseOf(ch, ch.old) // it is no export, or a stale file is in the way
+	k := c.caseOf(ch, ch.oldSum) // it is no export, or a stale file is in the way
 	k.State = k.stateByManifest()
 	return k.Drift
 }

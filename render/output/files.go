@@ -10,12 +10,14 @@ import (
 	"tailor/render"
 )
 
-// Replace writes a text into a file, which keeps its mode. It creates the file and its directory if necessary.
+// Replace atomically writes content to the file name, which keeps its mode. It creates the file and its directory if
+// necessary.
 func Replace(name string, content []byte) error { return replaceFile(name, content, 0) }
 
+// replaceFile is like [Replace], but clears the permission bits in withheld.
 func replaceFile(name string, content []byte, withheld fs.FileMode) error {
 	if render.InGit(render.WithoutLinks(name)) {
-		d := fault(CodeInTheWay, filepath.Dir(name), filepath.Base(name), "cannot write `"+name+"`: "+errIsGit.Error(),
+		d := pathFault(CodeInTheWay, filepath.Dir(name), filepath.Base(name), "cannot write `"+name+"`: "+errIsGit.Error(),
 			"choose another directory")
 		return &d
 	}
@@ -25,8 +27,8 @@ func replaceFile(name string, content []byte, withheld fs.FileMode) error {
 		if dir, err = os.Open(filepath.Dir(name)); err == nil {
 			defer dir.Close()
 			old, _ := os.Lstat(name)
-			perm, fill := textLike(content, old, withheld)
-			err = replace(dir, filepath.Base(name), false,
+			perm, fill := fillTextLike(content, old, withheld)
+			err = createAndRename(dir, filepath.Base(name), false,
 				func(temp string) error { return createFile(dir, temp, perm, false, fill) })
 		}
 	}
@@ -58,24 +60,25 @@ func Touch(name string, at time.Time) error {
 	return nil
 }
 
-// generator is in every page that tailor writes.
-const generator = `<meta name="generator" content="tailor">`
+// generatorTag marks every HTML page that tailor writes.
+const generatorTag = `<meta name="generator" content="tailor">`
 
-// Page writes a page of HTML. It replaces one that tailor wrote, and no other file or link.
+// Page writes the HTML page content to the file name. It overwrites a page that tailor wrote, but no other file or
+// link.
 func Page(name string, content []byte) error { return PrivatePage(name, content, 0) }
 
-// PrivatePage is [Page] for one that must lack some permissions.
+// PrivatePage is like [Page], but clears the permission bits in withheld.
 func PrivatePage(name string, content []byte, withheld fs.FileMode) error {
 	info, err := os.Lstat(name)
-	if err == nil && !render.InGit(render.WithoutLinks(name)) && (!info.Mode().IsRegular() || !isPage(name)) {
-		d := fault(CodeInTheWay, filepath.Dir(name), filepath.Base(name), "`"+name+"` is not a page that tailor wrote",
+	if err == nil && !render.InGit(render.WithoutLinks(name)) && (!info.Mode().IsRegular() || !isGeneratedPage(name)) {
+		d := pathFault(CodeInTheWay, filepath.Dir(name), filepath.Base(name), "`"+name+"` is not a page that tailor wrote",
 			"remove it, or choose another name with `--output`")
 		return &d
 	}
 	return replaceFile(name, content, withheld)
 }
 
-func isPage(name string) bool {
+func isGeneratedPage(name string) bool {
 	old, err := os.ReadFile(name)
-	return err == nil && bytes.Contains(old, []byte(generator))
+	return err == nil && bytes.Contains(old, []byte(generatorTag))
 }

@@ -22,11 +22,11 @@ import (
 	"tailor/render/bundle"
 )
 
-// found is what exists at a path.
-type found struct {
-	info fs.FileInfo // nil if nothing exists
-	sum  string      // as a manifest would have it
-	err  error       // why it is not of the expected kind, or cannot be read
+// existingFile describes what is on disk at an output path. The zero value means that the path is free.
+type existingFile struct {
+	info fs.FileInfo // nil if nothing exists, and after most errors
+	sum  string      // hash of the content or link target, as in the manifest
+	err  error       // why the path is blocked, or the file cannot be read
 }
 
 var (
@@ -42,42 +42,44 @@ var (
 // maxName is the longest file name in bytes that file systems accept.
 const maxName = 255
 
-// inspect returns what is at the paths of the wanted files; nil for one that tailor wrote and that is up to date.
-func (c *comparison) inspect(ctx context.Context, files []*Change) ([]*found, error) {
-	there, nothing := make([]*found, len(files)), &found{}
-	readers := make([]reader, runtime.GOMAXPROCS(0))
-	prunes := len(c.past.Files) > 0 // and a stale file can be a wanted one under another name
+// inspect returns what exists at the path of each of files, in parallel. As a fast path, when no file can be stale, the
+// element is nil for a config that the manifest lists and that is up to date.
+func (c *comparison) inspect(ctx context.Context, files []*Change) ([]*existingFile, error) {
+	existing, nothing := make([]*existingFile, len(files)), &existingFile{}
+	readers := make([]configReader, runtime.GOMAXPROCS(0))
+	mayPrune := len(c.prev.Files) > 0 // a stale path may be another name of a wanted file
 	err := work.Each(ctx, "comparing", len(files), len(readers), func(worker, i int) {
 		ch := files[i]
-		if !prunes && ch.listed != nil && readers[worker].isUpToDate(c.root, ch) {
+		if !mayPrune && ch.recorded != nil && readers[worker].isUpToDate(c.root, ch) {
 			return
 		}
-		there[i] = nothing
-		if at := c.at(ch.Path, ch.kind()); at.info != nil || at.err != nil {
-			there[i] = new(at)
+		existing[i] = nothing
+		if at := c.inspectPath(ch.Path, ch.kind()); at.info != nil || at.err != nil {
+			existing[i] = new(at)
 		}
 	})
 	for _, r := range readers {
 		_ = r.Close()
 	}
-	for _, at := range there {
-		if prunes && at != nil && at.info != nil {
-			c.own.Add(at.info)
+	for _, at := range existing {
+		if mayPrune && at != nil && at.info != nil {
+			c.atWantedPaths.Add(at.info)
 		}
 	}
-	return there, err
+	return existing, err
 }
 
-// reader compares one file after the other.
-type reader struct {
-	directory
+// configReader compares configs with their files on disk, reusing its buffers and its open directory. Each worker has
+// its own.
+type configReader struct {
+	workerDir
 
-	text []byte
+	readBuf []byte
 }
 
-// isUpToDate reports whether a config has the wanted text. It takes three system calls, where package os takes a dozen.
-// See BenchmarkAgain.
-func (r *reader) isUpToDate(root *os.Root, ch *Change) bool {
+// isUpToDate reports whether ch is a config whose file has the wanted text. It takes three system calls, where package
+// os takes a dozen. See BenchmarkAgain.
+func (r *configReader) isUpToDate(root *os.Root, ch *Change) bool {
 	if ch.config == nil || root == nil || r.enter(root, path.Dir(ch.Path)) != nil {
 		return false
 	}
@@ -88,46 +90,47 @@ func (r *reader) isUpToDate(root *os.Root, ch *Change) bool {
 	}
 	defer unix.Close(fd) //nolint:errcheck // it was only read
 	want := r.content(ch.config)
-	r.text = slices.Grow(r.text[:0], len(want)+1)
-	n, err := unix.Pread(fd, r.text[:cap(r.text)], 0) // fails for a pipe or a directory
-	return err == nil && bytes.Equal(r.text[:n], want)
+	r.readBuf = slices.Grow(r.readBuf[:0], len(want)+1)
+	n, err := unix.Pread(fd, r.readBuf[:cap(r.readBuf)], 0) // fails for a pipe or a directory
+	return err == nil && bytes.Equal(r.readBuf[:n], want)
 }
 
-// at returns what is at a path where a kind of entry is expected.
-func (c *comparison) at(name, kind string) found {
+// inspectPath stats and hashes the file name in the output directory. kind is the kind of manifest entry that is
+// expected there, such as [bundle.KindConfig].
+func (c *comparison) inspectPath(name, kind string) existingFile {
 	switch {
 	case len(path.Base(name)) > maxName:
-		return found{err: errLongName}
+		return existingFile{err: errLongName}
 	case strings.Contains(name, ".") && render.InGit(name):
-		return found{err: errIsGit}
+		return existingFile{err: errIsGit}
 	case c.root == nil:
-		return found{}
+		return existingFile{}
 	}
 	info, err := c.root.Lstat(name)
 	if errors.Is(err, fs.ErrNotExist) {
-		return found{}
+		return existingFile{}
 	} else if err == nil {
 		err = checkKind(info.Mode(), kind)
 	}
 	switch {
 	case err != nil:
-		return found{err: err}
+		return existingFile{err: err}
 	case info.IsDir():
-		return found{info: info}
-	case kind == bundle.KindLink: // a file there is a base image, which is too large to hash
+		return existingFile{info: info}
+	case kind == bundle.KindLink: // a regular file at the path of a link is a base image, which is too large to hash
 		target, _ := c.root.Readlink(name)
-		return found{info: info, sum: bundle.Sum([]byte(target))}
+		return existingFile{info: info, sum: bundle.Sum([]byte(target))}
 	}
 	file, err := c.root.Open(name)
 	if err != nil {
-		return found{err: err}
+		return existingFile{err: err}
 	}
 	defer file.Close()
 	sum, err := hash(file, info.Size())
-	return found{info: info, sum: sum, err: err}
+	return existingFile{info: info, sum: sum, err: err}
 }
 
-// checkKind returns why a file with a mode cannot be replaced by a kind of entry.
+// checkKind returns an error if an existing file with mode cannot be replaced by a manifest entry of kind.
 func checkKind(mode fs.FileMode, kind string) error {
 	switch {
 	case mode.IsDir() && kind != bundle.KindDirectory:
@@ -142,7 +145,8 @@ func checkKind(mode fs.FileMode, kind string) error {
 	return nil
 }
 
-// hash returns the SHA-256 of all that a reader has. size is a guess, which saves memory for small files.
+// hash reads from to its end and returns the SHA-256 in hexadecimal. size is a hint, which keeps the buffer small for
+// small files.
 func hash(from io.Reader, size int64) (string, error) {
 	h := sha256.New()
 	_, err := io.CopyBuffer(h, struct{ io.Reader }{from}, make([]byte, min(size+512, 1<<16))) // hides File.WriteTo

@@ -8,22 +8,23 @@ import (
 	"tailor/render/bundle"
 )
 
-// inLayout returns a text with the layout of a config, so that a diff shows only different data. A text that is not
-// YAML is returned as it is.
-func inLayout(text, config []byte) []byte {
-	there, want := parse(text), parse(config)
+// reformatLike returns text with the header, formatting and key order of config, so that a diff of the two shows only
+// different data. A text that is not YAML is returned as it is.
+func reformatLike(text, config []byte) []byte {
+	existing, want := parse(text), parse(config)
 	switch {
-	case there == nil || want == nil:
+	case existing == nil || want == nil:
 		return text
-	case yamltree.Equal(there, want):
+	case yamltree.Equal(existing, want):
 		return config
 	}
 	header := config[:len(config)-len(bundle.WithoutHeader(config))]
-	return yamltree.Append(slices.Clone(header), arranged(there, want))
+	return yamltree.Append(slices.Clone(header), orderKeysLike(existing, want))
 }
 
-// arranged returns a tree with its keys in the order of another one. Equal nodes are taken from the other one.
-func arranged(n, like *yamltree.Node) *yamltree.Node {
+// orderKeysLike returns n with the keys of its maps in the order that they have in like. Equal scalars are taken from
+// like, so that they print the same.
+func orderKeysLike(n, like *yamltree.Node) *yamltree.Node {
 	switch {
 	case like == nil || n.Kind != like.Kind || n.Kind == yamltree.Scalar && !yamltree.SameScalar(n, like):
 		return n
@@ -33,7 +34,7 @@ func arranged(n, like *yamltree.Node) *yamltree.Node {
 			if e.New == nil {
 				entries = append(entries, n.Entries[n.Index(e.Key)])
 			} else if e.Old != nil {
-				entries = append(entries, yamltree.Entry{Key: like.Entries[like.Index(e.Key)].Key, Value: arranged(e.Old, e.New)})
+				entries = append(entries, yamltree.Entry{Key: like.Entries[like.Index(e.Key)].Key, Value: orderKeysLike(e.Old, e.New)})
 			}
 		}
 		return yamltree.NewMap(entries, n.Span)
@@ -41,7 +42,7 @@ func arranged(n, like *yamltree.Node) *yamltree.Node {
 		list := slices.Clone(n.Items)
 		for _, m := range items.Pair(n.Items, like.Items) {
 			if m.Old >= 0 && m.New >= 0 {
-				list[m.Old] = arranged(list[m.Old], like.Items[m.New])
+				list[m.Old] = orderKeysLike(list[m.Old], like.Items[m.New])
 			}
 		}
 		return yamltree.NewList(list, n.Span)

@@ -27,7 +27,7 @@ func Lock(ctx context.Context, dir string, waiting func()) (release func(), err 
 			return nil, writeFault(dir, ".", err)
 		}
 		if info, err := os.Lstat(name); err == nil && !info.Mode().IsRegular() { // flock would open it
-			d := obstacle(dir, lockName, errNotRegular)
+			d := blockedPathFault(dir, lockName, errNotRegular)
 			return nil, &d
 		}
 		l := flock.New(name, flock.SetPermissions(0o666))
@@ -39,7 +39,7 @@ func Lock(ctx context.Context, dir string, waiting func()) (release func(), err 
 			}
 			ok, err = l.TryLockContext(ctx, dirlock.RetryDelay)
 		}
-		if ok && isThere(l) {
+		if ok && lockFileExists(l) {
 			return func() {
 				_ = os.Remove(name) // before the lock is released, so that nobody waits for a removed file
 				_ = l.Close()
@@ -54,11 +54,11 @@ func Lock(ctx context.Context, dir string, waiting func()) (release func(), err 
 			return nil, ctx.Err()
 		case err != nil && !errors.Is(err, fs.ErrNotExist):
 			return nil, writeFault(dir, ".", err)
-		} // else the run before removed the file between opening and locking it
+		} // otherwise retry: the previous holder deleted the file after this run opened it
 	}
 }
 
-// makeDir creates a directory and those around it. It tries again if another run removes one at the same moment.
+// makeDir is like [os.MkdirAll], but retries if another run removes one of the directories at the same moment.
 func makeDir(dir string) error {
 	for {
 		err := os.MkdirAll(dir, 0o777)
@@ -71,8 +71,8 @@ func makeDir(dir string) error {
 	}
 }
 
-// isThere reports whether the locked file still exists under its name.
-func isThere(l *flock.Flock) bool {
+// lockFileExists reports whether the locked file still exists under its name.
+func lockFileExists(l *flock.Flock) bool {
 	locked, err := l.Stat()
 	if err != nil {
 		return false

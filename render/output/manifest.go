@@ -24,23 +24,24 @@ import (
 	"tailor/render/bundle"
 )
 
-// maxManifest is the size in bytes up to which a manifest is read. No workspace can have a larger one.
-const maxManifest = 400 << 20
+// maxManifestSize is the size in bytes up to which a manifest is read. No workspace can have a larger one.
+const maxManifestSize = 400 << 20
 
-// record is what the old manifest says about a wanted file, without the fields that need much memory. The zero record
-// stands for the entry that the file gets now.
-type record struct{ sum, old, data string }
+// recordedSums holds the SHA256, Old and Data hashes that the previous manifest has for a wanted file. The rest of the
+// entry is dropped to save memory. The zero value means that the previous entry equals the next one.
+type recordedSums struct{ sum, old, data string }
 
-func recordOf(e *bundle.Entry) *record {
-	r := &record{sum: e.SHA256, old: e.Old}
+func recordedSumsOf(e *bundle.Entry) *recordedSums {
+	r := &recordedSums{sum: e.SHA256, old: e.Old}
 	if e.ConfigEntry != nil {
 		r.data = e.Data
 	}
 	return r
 }
 
-// knows reports whether tailor wrote the content with this hash, which is not the wanted one.
-func (r *record) knows(sum string) bool { return sum == r.sum || sum == r.old }
+// hasSum reports whether tailor wrote or accepted content with the hash sum. sum must not be the hash of the wanted
+// content, which the zero value does not hold.
+func (r *recordedSums) hasSum(sum string) bool { return sum == r.sum || sum == r.old }
 
 // openManifest opens the manifest in a directory and hashes it. The file is nil if there is none.
 func openManifest(dir string) (file *os.File, sum string, err error) {
@@ -53,7 +54,7 @@ func openManifest(dir string) (file *os.File, sum string, err error) {
 		return nil, "", err
 	case !info.Mode().IsRegular():
 		return nil, "", errNotRegular
-	case info.Size() > maxManifest:
+	case info.Size() > maxManifestSize:
 		return nil, "", bundle.ErrDamaged
 	}
 	if file, err = os.Open(name); err == nil {
@@ -62,143 +63,150 @@ func openManifest(dir string) (file *os.File, sum string, err error) {
 	return file, sum, err
 }
 
-// readPast reads the old manifest, and reports directories that this command must not write. err is that of opening it.
-func (c *comparison) readPast(ctx context.Context, err error) {
-	listAll := func(r *record) {
+// readPreviousManifest gives each wanted file its recorded hashes, and keeps the other entries of the manifest in
+// c.prev. It adds a fault if this command must not write to the directory. err is the error of openManifest.
+func (c *comparison) readPreviousManifest(ctx context.Context, err error) {
+	recordAll := func(r *recordedSums) {
 		for _, ch := range c.wanted {
-			ch.listed = r
+			ch.recorded = r
 		}
 	}
-	if c.matched = c.isPast(ctx, c.wanted); c.matched { // writing JSON is much faster than reading it
-		c.past.Command = c.want.Command
-		listAll(&record{})
+	if c.prevMatches = c.matchesPrevious(ctx, c.wanted); c.prevMatches { // writing JSON is much faster than reading it
+		c.prev.Command = c.want.Command
+		recordAll(&recordedSums{})
 		return
 	}
-	if err == nil && c.pastFile != nil && ctx.Err() == nil {
-		c.past, err = bundle.ReadManifest(c.pastFile, func(e *bundle.Entry) bool { return !c.list(e) })
+	if err == nil && c.prevFile != nil && ctx.Err() == nil {
+		c.prev, err = bundle.ReadManifest(c.prevFile, func(e *bundle.Entry) bool { return !c.attachEntry(e) })
 	}
 	if err != nil {
-		listAll(nil)
+		recordAll(nil)
 	}
-	for _, e := range c.past.Created { // by a killed run, or by another program
-		if at := c.at(e.Path, e.Kind); at.info == nil || at.sum != e.SHA256 {
+	for _, e := range c.prev.Created { // planned by a killed run; another program may have created them instead
+		if at := c.inspectPath(e.Path, e.Kind); at.info == nil || at.sum != e.SHA256 {
 			c.alreadyGone = append(c.alreadyGone, e.Path)
-		} else if !c.list(&e) {
-			c.past.Files = append(c.past.Files, e)
+		} else if !c.attachEntry(&e) {
+			c.prev.Files = append(c.prev.Files, e)
 		}
 	}
-	c.past.Created = nil
-	if c.damaged = c.want.Force && errors.Is(err, bundle.ErrDamaged); !c.damaged {
-		c.checkPast(err)
+	c.prev.Created = nil
+	if c.prevDamaged = c.want.Force && errors.Is(err, bundle.ErrDamaged); !c.prevDamaged {
+		c.checkPreviousManifest(err)
 	}
 }
 
-// list gives an entry of the old manifest to its wanted file, and reports whether there is one.
-func (c *comparison) list(e *bundle.Entry) bool {
+// attachEntry stores the hashes of e, an entry of the previous manifest, in the wanted file with the same path and a
+// compatible kind. It reports whether there is such a file.
+func (c *comparison) attachEntry(e *bundle.Entry) bool {
 	isFile := func(kind string) bool { return kind == bundle.KindConfig || kind == bundle.KindAsset }
 	ch := lookup(c.wanted, e.Path)
 	ok := ch != nil && (ch.kind() == e.Kind || isFile(ch.kind()) && isFile(e.Kind))
 	if ok {
-		ch.listed = recordOf(e)
+		ch.recorded = recordedSumsOf(e)
 	}
 	return ok
 }
 
-func (c *comparison) checkPast(err error) {
-	dir, owner := c.want.Dir, c.past.Command
+// checkPreviousManifest adds a fault if the manifest is too new, damaged, unreadable, or owned by another command. err
+// is the error of opening or parsing it.
+func (c *comparison) checkPreviousManifest(err error) {
+	dir, owner := c.want.Dir, c.prev.Command
 	name := "`" + filepath.Join(dir, bundle.ManifestName) + "`"
 	switch later, _ := errors.AsType[*bundle.VersionError](err); {
 	case later != nil:
-		c.faults = append(c.faults, fault(CodeLater, dir, bundle.ManifestName,
+		c.faults = append(c.faults, pathFault(CodeLater, dir, bundle.ManifestName,
 			fmt.Sprintf("%s has version %d, and this tailor reads up to version %d",
 				name, later.Version, bundle.ManifestVersion),
 			"a later release wrote it: upgrade tailor, or choose another directory with `--output-dir`"))
 	case errors.Is(err, bundle.ErrDamaged):
-		c.faults = append(c.faults, c.damagedManifest(name))
+		c.faults = append(c.faults, c.damagedManifestFault(name))
 	case err != nil:
-		c.faults = append(c.faults, obstacle(dir, bundle.ManifestName, err))
+		c.faults = append(c.faults, blockedPathFault(dir, bundle.ManifestName, err))
 	case owner != "" && owner != c.want.Command:
-		c.faults = append(c.faults, fault(CodeOtherCommand, dir, ".",
+		c.faults = append(c.faults, pathFault(CodeOtherCommand, dir, ".",
 			"`tailor "+c.want.Command+"` cannot write to `"+filepath.Join(dir, ".")+"`, which belongs to `tailor "+owner+"`",
 			"set `"+c.want.Command+".outputDir` in tailor.yaml, or `--output-dir`, to another directory than `"+
 				owner+".outputDir`"))
 	}
 }
 
-// damagedManifest returns the error about a manifest that cannot be read. For an export it does not suggest `--force`,
-// which would also discard the edits of all configs.
-func (c *comparison) damagedManifest(name string) diag.Diagnostic {
+// damagedManifestFault returns the error about a manifest that cannot be read. For an export it does not suggest
+// `--force`, which would also discard the edits of all configs.
+func (c *comparison) damagedManifestFault(name string) diag.Diagnostic {
 	what := " has a merge conflict"
 	help := "run `tailor render --force`, which writes it anew and overwrites files that differ"
-	if source.New("", c.pastText()).Conflict().IsZero() {
+	if source.New("", c.prevText()).Conflict().IsZero() {
 		what, help = " is not a valid manifest", "restore it, or "+help
 	}
 	if c.committed {
 		help = "delete it with `" + shell.Join([]string{"rm", filepath.Join(c.want.Dir, bundle.ManifestName)}) +
 			"`, and export again; it need not be committed, so add it to `.gitignore`"
 	}
-	return fault(CodeDamaged, c.want.Dir, bundle.ManifestName, name+what, help)
+	return pathFault(CodeDamaged, c.want.Dir, bundle.ManifestName, name+what, help)
 }
 
-// isPast reports whether some sorted files make the very text of the old manifest. See BenchmarkAgain.
-func (c *comparison) isPast(ctx context.Context, files []*Change) bool {
-	if c.pastFile == nil {
+// matchesPrevious reports whether files, sorted by path, produce exactly the bytes of the previous manifest. See
+// BenchmarkAgain.
+func (c *comparison) matchesPrevious(ctx context.Context, files []*Change) bool {
+	if c.prevFile == nil {
 		return false
 	}
-	past := &matcher{text: io.NewSectionReader(c.pastFile, 0, maxManifest)}
-	err := bundle.StreamManifest(past, c.want.Command, lines(ctx, files, false), nil)
-	more, _ := past.text.Read(make([]byte, 1))
+	prev := &compareWriter{expected: io.NewSectionReader(c.prevFile, 0, maxManifestSize)}
+	err := bundle.StreamManifest(prev, c.want.Command, jsonEntries(ctx, files, false), nil)
+	more, _ := prev.expected.Read(make([]byte, 1))
 	return err == nil && more == 0
 }
 
-// matcher is a writer that takes only the bytes of a text.
-type matcher struct {
-	text io.Reader
-	next []byte
+// compareWriter is an [io.Writer] that compares what is written to it with the content of a reader.
+type compareWriter struct {
+	expected io.Reader
+	buf      []byte
 }
 
 // Write fails at the first difference.
-func (m *matcher) Write(p []byte) (int, error) {
-	m.next = slices.Grow(m.next[:0], len(p))[:len(p)]
-	if _, err := io.ReadFull(m.text, m.next); err != nil || !bytes.Equal(m.next, p) {
+func (m *compareWriter) Write(p []byte) (int, error) {
+	m.buf = slices.Grow(m.buf[:0], len(p))[:len(p)]
+	if _, err := io.ReadFull(m.expected, m.buf); err != nil || !bytes.Equal(m.buf, p) {
 		return 0, io.ErrShortWrite
 	}
 	return len(p), nil
 }
 
-// json returns the entry of a file. In a pending manifest, one that will be replaced or removed has both hashes. Other
-// entries are the same in the final manifest, and are kept for it, packed unless p is nil.
-func (ch *Change) json(room []byte, pending bool, p *packed.Packer) []byte {
-	if ch.line != (packed.Text{}) {
-		return ch.line.In(room)
+// entryJSON returns the manifest entry of ch as JSON, and may use buf for it. In a pending manifest, a file that will
+// be replaced or deleted has both its old and its new hash. The other pending entries are the same in the final
+// manifest, so they are cached for it, compressed by p unless p is nil.
+func (ch *Change) entryJSON(buf []byte, pending bool, p *packed.Packer) []byte {
+	if ch.cachedJSON != (packed.Text{}) {
+		return ch.cachedJSON.Unpack(buf)
 	}
 	e := ch.entry()
 	if !pending {
 		return e.JSON()
 	}
-	if ch.old != "" {
-		e.Old = ch.old
+	if ch.oldSum != "" {
+		e.Old = ch.oldSum
 		return e.JSON()
 	}
 	line := e.JSON()
-	if ch.line = packed.Plain(line); p != nil {
-		ch.line = p.Pack(line)
+	if ch.cachedJSON = packed.Plain(line); p != nil {
+		ch.cachedJSON = p.Pack(line)
 	}
 	return line
 }
 
-// lines returns the entries of files as JSON, until ctx ends. It makes a batch at a time, on all processors.
-func lines(ctx context.Context, files []*Change, pending bool) iter.Seq[[]byte] {
+// jsonEntries yields the manifest entries of files as JSON, until ctx is done. It encodes them in batches, on all
+// processors. A yielded slice may be overwritten by the next batch.
+func jsonEntries(ctx context.Context, files []*Change, pending bool) iter.Seq[[]byte] {
 	const size = 512
-	const fewestPacked = 8192 // below that, the memory is not worth the time
+	const minFilesToPack = 8192 // for fewer files, the memory saved is not worth the time
 	return func(yield func([]byte) bool) {
 		texts, packers := make([][]byte, min(size, len(files))), make([]*packed.Packer, runtime.GOMAXPROCS(0))
-		for i := 0; i < len(packers) && len(files) >= fewestPacked; i++ {
+		for i := 0; i < len(packers) && len(files) >= minFilesToPack; i++ {
 			packers[i] = &packed.Packer{End: ','}
 		}
 		for batch := range slices.Chunk(files, size) {
 			work.Parallel(len(batch), len(packers),
-				func(worker, i int) { texts[i] = batch[i].json(texts[i], pending, packers[worker]) })
+				func(worker, i int) { texts[i] = batch[i].entryJSON(texts[i], pending, packers[worker]) })
 			if ctx.Err() != nil || slices.ContainsFunc(texts[:len(batch)], func(text []byte) bool { return !yield(text) }) {
 				return
 			}
@@ -206,21 +214,21 @@ func lines(ctx context.Context, files []*Change, pending bool) iter.Seq[[]byte] 
 	}
 }
 
-// writeManifest writes the manifest. A pending one has the files of before and after, and those that will be created in
-// a list of their own.
+// writeManifest atomically replaces the manifest. A pending manifest also lists the stale files, and has the files that
+// are yet to be created in a separate list.
 func (c *Changes) writeManifest(ctx context.Context, pending bool) error {
-	files, created := c.next, iter.Seq[[]byte](nil)
+	files, created := c.nextFiles, iter.Seq[[]byte](nil)
 	if pending {
-		created = lines(ctx, only(c.next, func(ch *Change) bool { return ch.Status == Missing }), true)
-		files = append(only(c.next, func(ch *Change) bool { return ch.Status != Missing }),
-			only(c.Files, func(ch *Change) bool { return ch.Status == Stale })...)
+		created = jsonEntries(ctx, filterChanges(c.nextFiles, func(ch *Change) bool { return ch.Status == Missing }), true)
+		files = append(filterChanges(c.nextFiles, func(ch *Change) bool { return ch.Status != Missing }),
+			filterChanges(c.Files, func(ch *Change) bool { return ch.Status == Stale })...)
 		slices.SortFunc(files, byPath)
 	}
 	dir, err := c.root.Open(".")
 	if err == nil {
 		defer dir.Close()
-		err = writeFile(dir, bundle.ManifestName, c.want.Sync, func(file *newFile) error {
-			return cmp.Or(bundle.StreamManifest(file, c.want.Command, lines(ctx, files, pending), created), ctx.Err())
+		err = writeAtomically(dir, bundle.ManifestName, c.want.Sync, func(file *rawFile) error {
+			return cmp.Or(bundle.StreamManifest(file, c.want.Command, jsonEntries(ctx, files, pending), created), ctx.Err())
 		})
 	}
 	if err != nil {
@@ -229,22 +237,23 @@ func (c *Changes) writeManifest(ctx context.Context, pending bool) error {
 	return nil
 }
 
-func only(files []*Change, keep func(*Change) bool) []*Change {
+func filterChanges(files []*Change, keep func(*Change) bool) []*Change {
 	return slices.DeleteFunc(slices.Clone(files), func(ch *Change) bool { return !keep(ch) })
 }
 
-// pastText returns the text of the old manifest.
-func (c *comparison) pastText() []byte {
-	text, _ := io.ReadAll(io.NewSectionReader(c.pastFile, 0, maxManifest)) // none without the file
+// prevText returns the text of the previous manifest, without a byte order mark.
+func (c *comparison) prevText() []byte {
+	text, _ := io.ReadAll(io.NewSectionReader(c.prevFile, 0, maxManifestSize)) // empty if there is no manifest
 	return bytes.TrimPrefix(text, []byte("\ufeff"))
 }
 
-// hasSameData reports whether the old manifest of an export is the next one after a formatter went over it.
-func (c *comparison) hasSameData(ctx context.Context) bool {
+// isPreviousReformatted reports whether the previous manifest belongs to an export and has the same JSON data as the
+// next one, as it does after a formatter has rewritten it.
+func (c *comparison) isPreviousReformatted(ctx context.Context) bool {
 	var text bytes.Buffer
-	var past, next any // all that JSON can say
+	var prev, next any // untyped, so that unknown fields are compared too
 	return c.committed &&
-		bundle.StreamManifest(&text, c.want.Command, lines(ctx, c.next, false), nil) == nil &&
-		json.Unmarshal(c.pastText(), &past) == nil && json.Unmarshal(text.Bytes(), &next) == nil &&
-		reflect.DeepEqual(past, next)
+		bundle.StreamManifest(&text, c.want.Command, jsonEntries(ctx, c.nextFiles, false), nil) == nil &&
+		json.Unmarshal(c.prevText(), &prev) == nil && json.Unmarshal(text.Bytes(), &next) == nil &&
+		reflect.DeepEqual(prev, next)
 }

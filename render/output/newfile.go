@@ -9,21 +9,22 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// newFile is a file that is being filled. Most are only written and closed, for which package os would make seven more
-// system calls. See BenchmarkCold.
-type newFile struct {
+// rawFile is a new file that is written through its descriptor. Most files are only written and closed, for which
+// package os would make seven more system calls. See BenchmarkCold.
+type rawFile struct {
 	fd   int
 	file *os.File // owns fd, if it is not nil
 }
 
-func (f *newFile) os() *os.File {
+// osFile returns f as an [os.File], which it creates on first use.
+func (f *rawFile) osFile() *os.File {
 	if f.file == nil {
 		f.file = os.NewFile(uintptr(f.fd), "")
 	}
 	return f.file
 }
 
-func (f *newFile) close() error {
+func (f *rawFile) close() error {
 	if f.file != nil {
 		return f.file.Close()
 	}
@@ -31,7 +32,7 @@ func (f *newFile) close() error {
 }
 
 // Write writes all of p.
-func (f *newFile) Write(p []byte) (done int, _ error) {
+func (f *rawFile) Write(p []byte) (done int, _ error) {
 	for done < len(p) {
 		switch n, err := unix.Write(f.fd, p[done:]); {
 		case n > 0:

@@ -33,19 +33,19 @@ import (
 const (
 	// CodeWrite is a file or a directory that cannot be written.
 	CodeWrite diag.Code = "T0702"
-	// CodeInTheWay is a file or a directory with the path of another one.
+	// CodeInTheWay is an output path that is blocked, for example by a directory where a file must be written.
 	CodeInTheWay diag.Code = "T0703"
 	// CodeForeign is a file at an output path that tailor did not write.
 	CodeForeign diag.Code = "T0807"
 	// CodeOtherCommand is a directory that belongs to another command of tailor.
 	CodeOtherCommand diag.Code = "T0808"
-	// CodeDamaged is a manifest that tailor did not write.
+	// CodeDamaged is a manifest that cannot be parsed.
 	CodeDamaged diag.Code = "T0809"
 	// CodeLater is a manifest that a later release of tailor wrote.
 	CodeLater diag.Code = "T0837"
 )
 
-// Want is the wanted content of a directory.
+// Want describes the content that an output directory should have, and the options for writing it.
 type Want struct {
 	// Bundle has the files.
 	*bundle.Bundle
@@ -54,22 +54,23 @@ type Want struct {
 	Dir string
 	// Command is the command that the directory belongs to: `render` or `export`.
 	Command string
-	// Full is true if all other files of tailor in the directory are stale.
+	// Full is true if the bundle is complete, so that every other file in the manifest is stale.
 	Full bool
-	// Spared reports whether the config of a slug stays in a full run, although the bundle does not have it. It may be
+	// Spared reports whether a full run must keep the config of slug, although the bundle does not have it. It may be
 	// nil.
 	Spared func(slug string) bool
 	// Force overwrites files that tailor did not write, and a damaged manifest.
 	Force bool
 	// Sync flushes each file to the disk before it is renamed.
 	Sync bool
-	// Hidden reports whether a sparse checkout hides a file, by its path in the workspace. Configs that were merged from
-	// such a file stay. It may be nil.
+	// Hidden reports whether a sparse checkout omits source, a path in the workspace. A config whose first source is
+	// omitted is not deleted as stale. It may be nil.
 	Hidden func(source string) bool
 	// Accept makes [Compare] leave an exported config as it is if it has the wanted data, whatever its layout and
 	// comments.
 	Accept bool
-	// Record changes only the manifest. A file with other data than is wanted stays, and then counts as edited.
+	// Record updates only the manifest. A file whose data differs from the wanted data is left as it is, and later runs
+	// treat it as edited.
 	Record bool
 	// Review may change what [Compare] has decided about the exported configs that differ.
 	//
@@ -93,34 +94,37 @@ const (
 	Foreign
 	// Stale is a file that no cell needs any more. It is removed.
 	Stale
-	// EditedStale is a stale file that was changed after tailor wrote it. It stays, and the manifest forgets it.
+	// EditedStale is a stale file that was changed after tailor wrote it. It is kept, but dropped from the manifest.
 	EditedStale
 )
 
-// String returns the word for lists of files.
+// String returns the label of the status in lists of files. EditedStale has the same label as Stale.
 func (s Status) String() string {
 	return [...]string{"unchanged", "missing", "changed", "edited", "foreign", "stale", "stale"}[s]
 }
 
+// writeFault returns the [CodeWrite] fault for err, a failure to write the file name in dir.
 func writeFault(dir, name string, err error) *diag.Diagnostic {
-	d := fault(CodeWrite, dir, name, "cannot write `"+filepath.Join(dir, name)+"`: "+why(dir, name, err),
+	d := pathFault(CodeWrite, dir, name, "cannot write `"+filepath.Join(dir, name)+"`: "+writeErrorReason(dir, name, err),
 		"free some space, or make it writable, and run tailor again; no file is half written")
-	if errors.Is(err, errMeanwhile) {
+	if errors.Is(err, errConcurrentChange) {
 		d.Help = "tailor left it as it is: move it away if it is yours, and run tailor again"
 	}
 	return &d
 }
 
-func obstacle(dir, name string, err error) diag.Diagnostic {
+// blockedPathFault returns the [CodeInTheWay] fault for the file name in dir. err says what blocks the path.
+func blockedPathFault(dir, name string, err error) diag.Diagnostic {
 	help := "choose another directory with `--output-dir`"
 	if !errors.Is(err, errIsGit) {
 		help = "move it away, or " + help
 	}
-	return fault(CodeInTheWay, dir, name, "cannot write `"+filepath.Join(dir, name)+"`: "+why(dir, name, err), help)
+	return pathFault(CodeInTheWay, dir, name, "cannot write `"+filepath.Join(dir, name)+"`: "+writeErrorReason(dir, name, err), help)
 }
 
-// why returns the reason why a file cannot be written.
-func why(dir, name string, err error) string {
+// writeErrorReason explains err, a failure to write the file name in dir. It detects a dangling symbolic link, and
+// names a parent that is not a directory.
+func writeErrorReason(dir, name string, err error) string {
 	at := filepath.Join(dir, name)
 	if _, linkErr := os.Readlink(at); linkErr == nil && errors.Is(err, fs.ErrExist) {
 		return "it is a symbolic link that leads nowhere"
@@ -133,18 +137,19 @@ func why(dir, name string, err error) string {
 	return diag.Cause(err)
 }
 
-func fault(code diag.Code, dir, name, message, help string) diag.Diagnostic {
+// pathFault returns an error diagnostic that points at the file name in dir.
+func pathFault(code diag.Code, dir, name, message, help string) diag.Diagnostic {
 	return diag.New(code, source.NewOutputPath(filepath.Join(dir, name)).Whole(), message, help)
 }
 
-// Diffs writes a line for each file that differs, with a unified diff of the data for a config. If no file exists, it
-// writes a single line. It returns whether anything differs. The manifest does not count, and neither do configs with
-// the same data: it sets their SameData. The error is that of Flush.
+// Diffs writes a line for each file that differs, with a unified diff of the data for a config. If neither the manifest
+// nor any file exists, it writes a single line. It reports whether anything differs, ignoring the manifest and configs
+// that differ only in layout, for which it sets SameData. The error is that of w.Flush.
 func (c *Changes) Diffs(w *bufio.Writer) (differs bool, err error) {
-	isThere := func(ch *Change) bool { return ch.Status != Missing }
-	if c.past.Command == "" && len(c.Files) > 0 && !slices.ContainsFunc(c.Files, isThere) {
+	exists := func(ch *Change) bool { return ch.Status != Missing }
+	if c.prev.Command == "" && len(c.Files) > 0 && !slices.ContainsFunc(c.Files, exists) {
 		what := diag.Count(len(c.Files), "file")
-		if !c.want.InPlace { // else the directory is there
+		if !c.want.InPlace { // an in-place directory exists, so it is not reported as missing
 			what = diag.Clean(filepath.Clean(c.want.Dir)) + " (" + what + ")"
 		}
 		fmt.Fprintf(w, "%-9s  %s\n", Missing, what)
@@ -158,7 +163,7 @@ func (c *Changes) Diffs(w *bufio.Writer) (differs bool, err error) {
 			continue
 		case ch.Status == EditedStale:
 			remark = " (edited: it would stay)"
-		case ch.mode:
+		case ch.modeOnly:
 			remark = " (permissions)"
 		case ch.Image != "":
 			diff = c.diff(ch, name)
@@ -182,7 +187,7 @@ func (c *Changes) diff(ch *Change, name string) string {
 		oldName = "/dev/null"
 	} else {
 		text, _ := os.ReadFile(filepath.Join(c.want.Dir, ch.Path)) // Compare could read it
-		oldText = string(inLayout(text, []byte(newText)))
+		oldText = string(reformatLike(text, []byte(newText)))
 	}
 	return textdiff.Unified(oldName, newName, oldText, newText)
 }

@@ -14,24 +14,25 @@ import (
 	"tailor/render/bundle"
 )
 
-// directory is the directory in which a worker was last. It stays open, because the next file is often in it too.
-type directory struct {
+// workerDir is the directory that a worker used last. It is kept open, because the next file is often in it too.
+type workerDir struct {
 	*os.File
 
 	path string
-	room []byte // for the text of a config
+	buf  []byte // reused for the text of each config
 }
 
-// content returns the text of a config, until the next call.
-func (d *directory) content(c *bundle.Config) []byte {
-	text := c.Content(d.room)
-	if len(text) > len(d.room) {
-		d.room = make([]byte, 2*len(text))
+// content returns the text of c. The result is valid until the next call.
+func (d *workerDir) content(c *bundle.Config) []byte {
+	text := c.Content(d.buf)
+	if len(text) > len(d.buf) {
+		d.buf = make([]byte, 2*len(text))
 	}
 	return text
 }
 
-func (d *directory) enter(root *os.Root, name string) error {
+// enter opens the directory name in root and closes the previous one, unless they are the same.
+func (d *workerDir) enter(root *os.Root, name string) error {
 	if d.File != nil && d.path == name {
 		return nil
 	}
@@ -41,13 +42,14 @@ func (d *directory) enter(root *os.Root, name string) error {
 	return err
 }
 
-// place writes one wanted file. Its directory exists, and so does a wanted directory itself.
-func (c *Changes) place(ch *Change, dir *directory) error {
+// writeWanted writes the config, asset or link of ch atomically. Its parent directory must exist. If ch is a directory,
+// it must exist too, and only its mode is set.
+func (c *Changes) writeWanted(ch *Change, dir *workerDir) error {
 	if ch.kind() == bundle.KindDirectory {
-		return c.root.Chmod(c.current(ch.Path), copyMode(ch.asset.Mode))
+		return c.root.Chmod(c.stagingPath(ch.Path), copyMode(ch.asset.Mode))
 	}
 	parent, name := path.Dir(ch.Path), path.Base(ch.Path)
-	if err := dir.enter(c.root, c.current(parent)); err != nil {
+	if err := dir.enter(c.root, c.stagingPath(parent)); err != nil {
 		return err
 	}
 	create := func(name string) error {
@@ -63,13 +65,13 @@ func (c *Changes) place(ch *Change, dir *directory) error {
 		return create(name)
 	}
 	if ch.Status == Missing {
-		return replace(dir.File, name, true, create)
+		return createAndRename(dir.File, name, true, create)
 	}
-	return replace(dir.File, name, false, func(temp string) error {
+	return createAndRename(dir.File, name, false, func(temp string) error {
 		if err := create(temp); err != nil {
 			return err
 		}
-		if err := c.isAsSeen(ch); err != nil && !errors.Is(err, fs.ErrNotExist) { // last, because writing takes time
+		if err := c.checkUnmodified(ch); err != nil && !errors.Is(err, fs.ErrNotExist) { // last, because writing takes time
 			_ = unix.Unlinkat(int(dir.Fd()), temp, 0)
 			return err
 		}
@@ -77,29 +79,31 @@ func (c *Changes) place(ch *Change, dir *directory) error {
 	})
 }
 
-// createConfig creates a config, with the mode of the file that it will replace. That of an exported config is the
-// user's to choose; a rendered one becomes private with its sources.
-func (c *Changes) createConfig(dir *directory, name string, ch *Change) error {
+// createConfig creates the config of ch as name in dir, with the mode of the file that it will replace or of its
+// predecessor. An existing exported config keeps the mode that the user chose. Any other config loses the permissions
+// that its private sources lack.
+func (c *Changes) createConfig(dir *workerDir, name string, ch *Change) error {
 	content := ch.customText()
 	if content == nil {
 		content = dir.content(ch.config)
 	}
 	withheld := ch.config.Withheld
-	if ch.info != nil && c.committed {
+	if ch.oldInfo != nil && c.committed {
 		withheld = 0
 	}
-	perm, fill := textLike(content, cmp.Or(ch.info, c.predecessors.of(ch)), withheld)
+	perm, fill := fillTextLike(content, cmp.Or(ch.oldInfo, c.predecessors.forConfig(ch)), withheld)
 	return createFile(dir.File, name, perm, c.want.Sync, fill)
 }
 
-// createCopy creates the copy of a file. It is private until it is whole.
+// createCopy copies the asset a to a new file name in dir. Only its owner can read the copy until it is complete.
 func (c *Changes) createCopy(dir *os.File, name string, from fs.FS, a *bundle.Asset) error {
-	return createFile(dir, name, 0o600, c.want.Sync, func(to *newFile) error { return copyAsset(to, from, a) })
+	return createFile(dir, name, 0o600, c.want.Sync, func(to *rawFile) error { return copyAsset(to, from, a) })
 }
 
 const setID = fs.ModeSetuid | fs.ModeSetgid
 
-// copyMode returns the part of a mode that a copy gets. A directory stays open to its owner, and inherits set-id bits.
+// copyMode returns the bits of mode that the copy of an asset gets. A directory is always accessible to its owner, and
+// inherits its set-id bits from its parent. Of a link only the type is kept.
 func copyMode(mode fs.FileMode) fs.FileMode {
 	switch {
 	case mode.IsDir():
@@ -111,11 +115,13 @@ func copyMode(mode fs.FileMode) fs.FileMode {
 }
 
 var (
-	errMoving = errors.New("it changed while it was copied")
-	errOwner  = errors.New("it has set-id bits, and the copy cannot have its owner and group")
+	errChangedDuringCopy = errors.New("it changed while it was copied")
+	errSetIDOwner        = errors.New("it has set-id bits, and the copy cannot have its owner and group")
 )
 
-func copyAsset(to *newFile, assets fs.FS, a *bundle.Asset) error {
+// copyAsset copies the content and the mode of a from assets. It fails if the content does not have the hash a.Sum, or
+// if a has set-id bits and the copy cannot get the same owner and group.
+func copyAsset(to *rawFile, assets fs.FS, a *bundle.Asset) error {
 	from, err := assets.Open(a.Path)
 	if err != nil {
 		return err
@@ -130,20 +136,21 @@ func copyAsset(to *newFile, assets fs.FS, a *bundle.Asset) error {
 	case err != nil:
 		return err
 	case sum != a.Sum:
-		return errMoving
-	case a.Mode&setID != 0 && !takeOwner(to, info):
-		return errOwner
+		return errChangedDuringCopy
+	case a.Mode&setID != 0 && !matchOwnership(to, info):
+		return errSetIDOwner
 	}
-	return to.os().Chmod(a.Mode)
+	return to.osFile().Chmod(a.Mode)
 }
 
-// takeOwner gives a copy the group of its source, and reports whether it has both its owner and its group then.
-func takeOwner(to *newFile, source fs.FileInfo) bool {
+// matchOwnership tries to give the file to the group of source, and reports whether it then has the same owner and
+// group as source.
+func matchOwnership(to *rawFile, source fs.FileInfo) bool {
 	want, ok := source.Sys().(*syscall.Stat_t)
 	if !ok {
 		return false
 	}
-	_ = to.os().Chown(-1, int(want.Gid)) // the result counts
+	_ = to.osFile().Chown(-1, int(want.Gid)) // Fstat checks the outcome
 	var got unix.Stat_t
 	return unix.Fstat(to.fd, &got) == nil && got.Uid == want.Uid && got.Gid == want.Gid
 }

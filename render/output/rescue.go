@@ -14,12 +14,13 @@ import (
 	"tailor/render/bundle"
 )
 
-// rescueDir is where `tailor export` keeps the edited configs that it replaces.
-const rescueDir = bundle.Reserved + "edited"
+// backupDir is the directory in which `tailor export` backs up the edited configs that it replaces or deletes.
+const backupDir = bundle.Reserved + "edited"
 
-// edited sets the status of an exported config with an edit.
-func (c *comparison) edited(ch *Change, k *Case) {
-	if ch.Status, ch.rescue = Edited, true; k.Objection != nil {
+// markEdited gives the exported config ch the status Edited and requests a backup. It warns that the edit is
+// overwritten, unless k has an objection of its own.
+func (c *comparison) markEdited(ch *Change, k *Case) {
+	if ch.Status, ch.backUp = Edited, true; k.Objection != nil {
 		return
 	}
 	what := "was edited"
@@ -37,14 +38,14 @@ func (c *comparison) edited(ch *Change, k *Case) {
 		what+": exporting overwrites it, and keeps a copy as `"+CopyPath(c.want.Dir, ch.Path, k.Text)+"`", help)
 }
 
-// CopyPath returns where a directory keeps the copy of a file that is replaced. The name ends in a hash of the content:
-// no copy replaces a different one, and none is taken for a config.
+// CopyPath returns the path below dir for a backup of the file name with content. It ends in a hash of content, so that
+// no backup overwrites a different one, and none is mistaken for a config.
 func CopyPath(dir, name string, content []byte) string {
 	name, hash := filepath.Base(name), "."+bundle.Sum(content)[:12]
-	return filepath.Join(dir, rescueDir, strings.ToValidUTF8(name[:min(len(name), maxName-len(hash))], "")+hash)
+	return filepath.Join(dir, backupDir, strings.ToValidUTF8(name[:min(len(name), maxName-len(hash))], "")+hash)
 }
 
-// KeepCopy copies a file to its [CopyPath], which git ignores. The error is a *diag.Diagnostic.
+// KeepCopy backs up file to its [CopyPath] below dir, which git ignores. The error is a *diag.Diagnostic.
 func KeepCopy(dir, file string) error {
 	info, statErr := os.Stat(file)
 	content, err := os.ReadFile(file)
@@ -52,14 +53,14 @@ func KeepCopy(dir, file string) error {
 		err = WriteUntracked(CopyPath(dir, file, content), content, info.Mode().Perm())
 	}
 	if err != nil {
-		return writeFault(dir, rescueDir, err)
+		return writeFault(dir, backupDir, err)
 	}
 	return nil
 }
 
-// rescueEdits keeps the copies of configs.
-func (c *Changes) rescueEdits() error {
-	for _, ch := range only(c.Files, func(ch *Change) bool { return ch.rescue }) {
+// backUpEdits calls [KeepCopy] for each file that needs a backup.
+func (c *Changes) backUpEdits() error {
+	for _, ch := range filterChanges(c.Files, func(ch *Change) bool { return ch.backUp }) {
 		if err := KeepCopy(c.want.Dir, filepath.Join(c.want.Dir, ch.Path)); err != nil {
 			return err
 		}
@@ -67,8 +68,9 @@ func (c *Changes) rescueEdits() error {
 	return nil
 }
 
-// WriteUntracked replaces a file in a directory of tailor, which it creates and hides from git. At any moment the file
-// is the old or the new one.
+// WriteUntracked atomically writes content to file, which must be in a directory that belongs to tailor. It creates
+// that directory if necessary, with a `.gitignore` that ignores everything. It fails if the directory is a symbolic
+// link.
 func WriteUntracked(file string, content []byte, mode fs.FileMode) error {
 	if _, err := os.Readlink(filepath.Dir(file)); err == nil {
 		return errIsLink
@@ -82,11 +84,11 @@ func WriteUntracked(file string, content []byte, mode fs.FileMode) error {
 	}
 	defer dir.Close()
 	if _, err := os.Lstat(filepath.Join(dir.Name(), ".gitignore")); err != nil {
-		if err := writeFile(dir, ".gitignore", false, text([]byte("*\n"))); err != nil {
+		if err := writeAtomically(dir, ".gitignore", false, fillText([]byte("*\n"))); err != nil {
 			return err
 		}
 	}
-	return replace(dir, filepath.Base(file), false, func(temp string) error {
-		return createFile(dir, temp, mode, false, textWithMode(content, mode))
+	return createAndRename(dir, filepath.Base(file), false, func(temp string) error {
+		return createFile(dir, temp, mode, false, fillTextWithMode(content, mode))
 	})
 }

@@ -50,7 +50,7 @@ type Evidence struct {
 }
 
 // findCases returns the cases of the wanted configs, and links each to its change.
-func (c *comparison) findCases(files []*Change, there []*found) (cases []*Case) {
+func (c *comparison) findCases(files []*Change, there []*existingFile) (cases []*Case) {
 	work.Parallel(len(files), runtime.GOMAXPROCS(0), func(_, i int) {
 		if ch, at := files[i], there[i]; ch.config != nil && at != nil && at.err == nil && at.sum != ch.sum() {
 			ch.verdict = c.caseOf(ch, at.sum)
@@ -67,15 +67,15 @@ func (c *comparison) findCases(files []*Change, there []*found) (cases []*Case) 
 // caseOf collects the facts about a wanted config. sum is the hash of its file, or "" if that is missing.
 func (c *Changes) caseOf(ch *Change, sum string) *Case {
 	k := &Case{Drift: Drift{Path: ch.Path, Slug: ch.config.Output.Slug, Config: ch.config}, Image: ch.Image}
-	if entry := ch.listed; entry != nil {
+	if entry := ch.recorded; entry != nil {
 		k.Listed, k.Recorded, k.Printed = true, entry.data, entry.sum == sum
-		if *entry == (record{}) {
+		if *entry == (recordedSums{}) {
 			k.Recorded = ch.config.DataSum()
 		}
 	}
 	if sum != "" {
 		k.Text, _ = os.ReadFile(filepath.Join(c.want.Dir, ch.Path)) // it could be read a moment ago
-		k.Evidence = ch.evidence(k.Text, sum, c.past.Pending)
+		k.Evidence = ch.evidence(k.Text, sum, c.prev.Pending)
 	}
 	return k
 }
@@ -83,22 +83,22 @@ func (c *Changes) caseOf(ch *Change, sum string) *Case {
 // evidence compares the existing text of a config, whose hash is sum, with its sources and its manifest entry. pending
 // says that the manifest is that of an unfinished run.
 func (ch *Change) evidence(text []byte, sum string, pending bool) Evidence {
-	entry := ch.listed
-	if entry != nil && entry.knows(sum) && entry.data != "" && !pending { // the hashes suffice, so nothing is parsed
+	entry := ch.recorded
+	if entry != nil && entry.hasSum(sum) && entry.data != "" && !pending { // the hashes suffice, so nothing is parsed
 		same := entry.data == ch.config.DataSum()
 		return Evidence{SameData: same, Listed: true, SourcesDiffer: !same}
 	}
 	existing, wanted := parse(text), parse(ch.config.Content(nil))
 	e := Evidence{SameData: existing != nil && yamltree.Equal(existing, wanted), Listed: entry != nil}
 	if e.Listed && !e.SameData {
-		e.FileDiffers = !entry.knows(sum) && !entry.describes(text, existing)
-		e.SourcesDiffer = *entry != record{} && !entry.describes(ch.config.Content(nil), wanted)
+		e.FileDiffers = !entry.hasSum(sum) && !entry.describes(text, existing)
+		e.SourcesDiffer = *entry != recordedSums{} && !entry.describes(ch.config.Content(nil), wanted)
 	}
 	return e
 }
 
 // describes reports whether a config has the recorded data. A manifest without `version` has only the hash of the text.
-func (r *record) describes(text []byte, config *yamltree.Node) bool {
+func (r *recordedSums) describes(text []byte, config *yamltree.Node) bool {
 	plain := bytes.ReplaceAll(bundle.WithoutHeader(text), []byte("\r\n"), []byte("\n"))
 	return r.data == bundle.DataSum(config) || r.sum == bundle.Sum(text) || r.sum == bundle.Sum(plain)
 }
@@ -109,9 +109,9 @@ func (c *comparison) findOrphans() (cases []*Case) {
 		return nil
 	}
 	known := slices.Clone(c.wanted)
-	for _, e := range c.past.Files {
+	for _, e := range c.prev.Files {
 		known = append(known, &Change{Path: e.Path})
-		if e.Kind != bundle.KindConfig || c.stays(e) || c.at(e.Path, e.Kind).info == nil {
+		if e.Kind != bundle.KindConfig || c.keepsConfig(e) || c.inspectPath(e.Path, e.Kind).info == nil {
 			continue
 		}
 		k := &Case{Drift: Drift{Path: e.Path, Slug: e.Slug}, Image: e.Image, Recorded: e.Data}

@@ -13,59 +13,61 @@ import (
 	"tailor/render/bundle"
 )
 
-// unwanted decides about files that the old manifest lists and the bundle does not have. Configs come first, because
-// assets stay if a config that stays needs them.
-func (c *comparison) unwanted() (stale []*Change) {
-	used := map[string]bool{} // the assets of configs that stay
+// findStale returns the stale files among those that the previous manifest lists and the bundle does not have, and
+// carries the entries that are still needed over to the next manifest. It handles configs first, because a config that
+// is kept also keeps its assets.
+func (c *comparison) findStale() (stale []*Change) {
+	used := map[string]bool{} // the assets of the configs that are kept
 	remove := func(e bundle.Entry) {
-		if ch := c.stale(e); ch != nil {
+		if ch := c.staleChange(e); ch != nil {
 			stale = append(stale, ch)
 		}
 	}
-	images := sync.OnceValue(c.images)
+	images := sync.OnceValue(c.wantedImages)
 	var others []bundle.Entry
-	for _, e := range c.past.Files {
+	for _, e := range c.prev.Files {
 		switch {
-		case lookup(c.wanted, e.Path) != nil: // as another kind
+		case lookup(c.wanted, e.Path) != nil: // the path is wanted, but for another kind of file
 			remove(e)
 		case e.Kind != bundle.KindConfig:
 			others = append(others, e)
-		case c.stays(e):
-			c.keep(e)
+		case c.keepsConfig(e):
+			c.carryOver(e)
 			for _, name := range e.Assets {
 				used[name] = true
 			}
-		case !c.isHandedBack(e, images):
+		case !c.revertsToUser(e, images):
 			remove(e)
 		}
 	}
-	named := sync.OnceValue(c.named)
+	referenced := sync.OnceValue(c.referencedPaths)
 	for _, e := range others {
 		switch {
 		case c.want.InPlace:
-		case c.want.Full && !isUsed(e.Path, used), c.isObsolete(e, named()):
+		case c.want.Full && !isCoveredBy(e.Path, used), c.isObsolete(e, referenced()):
 			remove(e)
 		default:
-			c.keep(e)
+			c.carryOver(e)
 		}
 	}
 	return stale
 }
 
-// stays reports whether a config that the bundle does not have may still be wanted.
-func (c *comparison) stays(e bundle.Entry) bool {
+// keepsConfig reports whether the config of e must be kept although the bundle does not have it: the run is partial,
+// the slug is spared, or a sparse checkout omits its first source.
+func (c *comparison) keepsConfig(e bundle.Entry) bool {
 	return !c.want.Full || c.want.Spared != nil && c.want.Spared(e.Slug) ||
 		c.want.Hidden != nil && len(e.Sources) > 0 && c.want.Hidden(e.Sources[0])
 }
 
-// isHandedBack reports whether a person wrote a config and its whole image is gone, as after an import that was undone.
-// The file stays, and the manifest forgets it.
-func (c *comparison) isHandedBack(e bundle.Entry, images func() map[string]bool) bool {
-	return e.Old != "" && !c.past.Pending && !images()[e.Image]
+// revertsToUser reports whether a person wrote the config of e and its whole image is gone, as after an import that was
+// undone. Such a file is kept, but dropped from the manifest.
+func (c *comparison) revertsToUser(e bundle.Entry, images func() map[string]bool) bool {
+	return e.Old != "" && !c.prev.Pending && !images()[e.Image]
 }
 
-// images returns the names of the images with a wanted config.
-func (c *comparison) images() map[string]bool {
+// wantedImages returns the names of the images with a wanted config.
+func (c *comparison) wantedImages() map[string]bool {
 	names := map[string]bool{}
 	for i := range c.want.Configs {
 		names[c.want.Configs[i].Cell.Image.Name] = true
@@ -73,8 +75,9 @@ func (c *comparison) images() map[string]bool {
 	return names
 }
 
-// named returns what the wanted configs name. An old file in such a directory would get into their images.
-func (c *comparison) named() map[string]bool {
+// referencedPaths returns the files and directories that the wanted configs refer to. Directories end in a slash. A
+// leftover file in such a directory would end up in their images.
+func (c *comparison) referencedPaths() map[string]bool {
 	named := map[string]bool{}
 	for i := range c.want.Configs {
 		for _, name := range c.want.Configs[i].Named {
@@ -84,10 +87,10 @@ func (c *comparison) named() map[string]bool {
 	return named
 }
 
-// isObsolete reports whether the source of an asset is gone, and the copy would get into the image of a wanted config.
-// named has what these configs name.
-func (c *comparison) isObsolete(e bundle.Entry, named map[string]bool) bool {
-	isNamed := isUsed(e.Path, named)
+// isObsolete reports whether the source of the asset e is gone, and its copy would still end up in the image of a
+// wanted config. referenced is the result of referencedPaths.
+func (c *comparison) isObsolete(e bundle.Entry, referenced map[string]bool) bool {
+	isNamed := isCoveredBy(e.Path, referenced)
 	if c.want.FS == nil || !isNamed && len(c.want.Patterns) == 0 {
 		return false
 	}
@@ -97,78 +100,81 @@ func (c *comparison) isObsolete(e bundle.Entry, named map[string]bool) bool {
 	return isGone && (isNamed || layout.Covers(c.want.Patterns, e.Path))
 }
 
-// isUsed reports whether the names have a path or a directory around it.
-func isUsed(name string, used map[string]bool) bool {
+// isCoveredBy reports whether paths contains name or one of its parent directories. Directories in paths end in a
+// slash.
+func isCoveredBy(name string, paths map[string]bool) bool {
 	for dir := path.Dir(name); dir != "."; dir = path.Dir(dir) {
-		if used[dir+"/"] {
+		if paths[dir+"/"] {
 			return true
 		}
 	}
-	return used[name] || used[name+"/"]
+	return paths[name] || paths[name+"/"]
 }
 
-// keep copies an entry to the next manifest. After a killed run the file has one of two hashes.
-func (c *comparison) keep(e bundle.Entry) {
-	if c.past.Pending && e.Old != "" {
-		if c.at(e.Path, e.Kind).sum == e.Old {
+// carryOver copies e to the next manifest. After a killed run e may have two hashes; the one that the file has is kept.
+func (c *comparison) carryOver(e bundle.Entry) {
+	if c.prev.Pending && e.Old != "" {
+		if c.inspectPath(e.Path, e.Kind).sum == e.Old {
 			e.SHA256 = e.Old
 		}
 		e.Old = ""
 	}
-	c.next = append(c.next, &Change{Path: e.Path, stale: &e})
+	c.nextFiles = append(c.nextFiles, &Change{Path: e.Path, prevEntry: &e})
 }
 
-// stale decides about a file that no cell needs any more. It returns nil if the file does not exist, or is a source or
-// a wanted file now.
-func (c *comparison) stale(e bundle.Entry) *Change {
-	at := c.at(e.Path, e.Kind)
-	ch := &Change{Path: e.Path, Status: Stale, stale: &e, old: at.sum, info: at.info}
+// staleChange returns the change for e, a file that no cell needs: Stale, or EditedStale with a warning. It returns nil
+// if there is nothing to delete: the file does not exist, is a source, a wanted file or a directory with files in it,
+// or [Want.Record] is set.
+func (c *comparison) staleChange(e bundle.Entry) *Change {
+	existing := c.inspectPath(e.Path, e.Kind)
+	ch := &Change{Path: e.Path, Status: Stale, prevEntry: &e, oldSum: existing.sum, oldInfo: existing.info}
 	if e.Kind == bundle.KindConfig {
 		ch.Image = e.Image
 	}
 	switch {
-	case c.want.Record || c.isTaken(e, at):
+	case c.want.Record || c.isPathReused(e, existing):
 		return nil
-	case at.info == nil && at.err == nil:
+	case existing.info == nil && existing.err == nil:
 		c.alreadyGone = append(c.alreadyGone, e.Path)
-		addDirs(c.toRemove, e.Path)
+		addParentDirs(c.toRemove, e.Path)
 		return nil
-	case at.err == nil && at.info.IsDir() && len(namesIn(c.root, e.Path)) > 0:
-		return nil // it goes with its last file
-	case !c.isUnedited(e, at):
+	case existing.err == nil && existing.info.IsDir() && len(namesIn(c.root, e.Path)) > 0:
+		return nil // the directory is removed with its last file
+	case !c.isUnedited(e, existing):
 		ch.Status = EditedStale
 		c.warn(render.CodeEditedStale, e.Path, "is no longer rendered, but was edited: it stays",
 			"remove it yourself when nobody needs it")
 	default:
-		isHandWritten := c.committed && e.Old != "" && at.sum != e.SHA256
-		ch.rescue = slices.Contains(c.toCopy, e.Path) || c.manifestOnly && isHandWritten
-		c.toRemove[e.Path], c.freed[e.Path] = true, true
-		addDirs(c.toRemove, e.Path)
+		isHandWritten := c.committed && e.Old != "" && existing.sum != e.SHA256
+		ch.backUp = slices.Contains(c.toBackUp, e.Path) || c.manifestOnly && isHandWritten
+		c.toRemove[e.Path], c.filesToRemove[e.Path] = true, true
+		addParentDirs(c.toRemove, e.Path)
 	}
 	return ch
 }
 
 // isUnedited reports whether the file of an entry is as tailor or a build wrote it.
-func (c *comparison) isUnedited(e bundle.Entry, at found) bool {
-	return at.err == nil && (e.Knows(at.sum) || c.isBuildCopy(e.Path, at.sum))
+func (c *comparison) isUnedited(e bundle.Entry, existing existingFile) bool {
+	return existing.err == nil && (e.Knows(existing.sum) || c.isBuildCopy(e.Path, existing.sum))
 }
 
-// isTaken reports whether what is at the path of a stale entry is a source, or is decided about as a wanted file.
-func (c *comparison) isTaken(e bundle.Entry, at found) bool {
+// isPathReused reports whether the path of the stale entry e must not be deleted because it holds something else: a
+// source of the workspace, a file that is handled as a wanted one, or a file in place of a parent directory.
+func (c *comparison) isPathReused(e bundle.Entry, existing existingFile) bool {
 	switch {
-	case errors.Is(at.err, syscall.ENOTDIR) || at.info != nil && c.want.Sources.Has(at.info):
+	case errors.Is(existing.err, syscall.ENOTDIR) || existing.info != nil && c.want.Sources.Has(existing.info):
 		return true
 	case lookup(c.wanted, e.Path) != nil:
-		return at.err != nil || !e.Knows(at.sum)
+		return existing.err != nil || !e.Knows(existing.sum)
 	}
-	return at.info != nil && c.own.Has(at.info)
+	return existing.info != nil && c.atWantedPaths.Has(existing.info)
 }
 
-// willBeRemoved reports whether the file or directory in the way of a path is stale, and will be removed before the
-// path is written.
+// willBeRemoved reports whether the file or directory that blocks the path name is stale, and so is deleted before name
+// is written. err is the error of inspectPath for name.
 func (c *comparison) willBeRemoved(name string, err error) bool {
 	if errors.Is(err, syscall.ENOTDIR) {
-		for name = path.Dir(name); errors.Is(c.at(name, bundle.KindAsset).err, syscall.ENOTDIR); name = path.Dir(name) {
+		for name = path.Dir(name); errors.Is(c.inspectPath(name, bundle.KindAsset).err, syscall.ENOTDIR); name = path.Dir(name) {
 		}
 		return c.toRemove[name]
 	}
@@ -180,8 +186,8 @@ func (c *comparison) willBeRemoved(name string, err error) bool {
 	}) == nil
 }
 
-// addDirs adds the directories around a path.
-func addDirs(dirs map[string]bool, name string) {
+// addParentDirs adds the parent directories of name to dirs, except ".".
+func addParentDirs(dirs map[string]bool, name string) {
 	for dir := path.Dir(name); dir != "." && !dirs[dir]; dir = path.Dir(dir) {
 		dirs[dir] = true
 	}

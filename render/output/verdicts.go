@@ -14,10 +14,10 @@ func (c *comparison) applyOrphanVerdicts() {
 	mismatched := map[string]*Case{}
 	for _, k := range c.orphans {
 		if mismatched[k.Path] = k; k.Copy {
-			c.toCopy = append(c.toCopy, k.Path)
+			c.toBackUp = append(c.toBackUp, k.Path)
 		}
 	}
-	c.past.Files = slices.DeleteFunc(c.past.Files, func(e bundle.Entry) bool {
+	c.prev.Files = slices.DeleteFunc(c.prev.Files, func(e bundle.Entry) bool {
 		k := mismatched[e.Path]
 		if k != nil && k.State != NoCell && (k.State == SourcesChanged) == e.Knows(bundle.Sum(k.Text)) {
 			delete(mismatched, e.Path) // the entry leads to the verdict already
@@ -31,8 +31,8 @@ func (c *comparison) applyOrphanVerdicts() {
 		if k.State == SourcesChanged {
 			e.SHA256 = bundle.Sum(k.Text)
 		}
-		if mismatched[k.Path] != nil && k.State != NoCell && !c.stays(e) {
-			c.past.Files = append(c.past.Files, e)
+		if mismatched[k.Path] != nil && k.State != NoCell && !c.keepsConfig(e) {
+			c.prev.Files = append(c.prev.Files, e)
 		}
 	}
 }
@@ -41,18 +41,18 @@ func (c *comparison) applyOrphanVerdicts() {
 func (c *comparison) applyVerdict(ch *Change, k *Case) {
 	if k.Next == nil {
 		if k.State == InSync && (c.want.Accept || !c.manifestOnly) {
-			ch.accepted, c.matched = ch.old, false
+			ch.acceptedSum, c.prevMatches = ch.oldSum, false
 		}
-		ch.old, ch.info = "", nil
+		ch.oldSum, ch.oldInfo = "", nil
 		return
 	}
-	switch ch.rescue = k.Copy; {
-	case !c.damaged && (k.State == Unrecorded || ch.listed == nil && c.manifestOnly):
+	switch ch.backUp = k.Copy; {
+	case !c.prevDamaged && (k.State == Unrecorded || ch.recorded == nil && c.manifestOnly):
 		ch.Status = Foreign
 	case k.State == InSync || k.State == SourcesChanged:
 		ch.Status = Changed
 	default:
-		c.edited(ch, k)
+		c.markEdited(ch, k)
 	}
 }
 

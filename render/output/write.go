@@ -17,46 +17,49 @@ import (
 // tempPrefix starts the names of temporary files. 26 random letters and digits follow.
 const tempPrefix = bundle.Reserved + "tmp-"
 
-// errMeanwhile is the error about a file that changed after Compare looked at it.
-var errMeanwhile = errors.New("another process changed it meanwhile")
+// errConcurrentChange is the error about a file that changed after Compare looked at it.
+var errConcurrentChange = errors.New("another process changed it meanwhile")
 
-// writeFile fills a temporary file and renames it. sync flushes the file to the disk before that.
-func writeFile(dir *os.File, name string, sync bool, fill func(*newFile) error) error {
-	return replace(dir, name, false, func(temp string) error { return createFile(dir, temp, 0o666, sync, fill) })
+// writeAtomically calls fill to write a temporary file in dir, and renames it to name. If sync is set, the file is
+// flushed to the disk first.
+func writeAtomically(dir *os.File, name string, sync bool, fill func(*rawFile) error) error {
+	return createAndRename(dir, name, false, func(temp string) error { return createFile(dir, temp, 0o666, sync, fill) })
 }
 
-// replace creates something under a temporary name and renames it. With isNew it fails if the name exists already.
-// After a failure nothing is left. dir is an open directory, so that nobody can put a link in its place.
-func replace(dir *os.File, name string, isNew bool, create func(temp string) error) error {
-	at, temp := int(dir.Fd()), tempPrefix+rand.Text()
+// createAndRename calls create with a temporary name in dir, and renames the result to name. If exclusive is set, it
+// fails if name exists. A failure leaves no temporary file. dir is an open directory, so that nobody can swap it for a
+// symbolic link.
+func createAndRename(dir *os.File, name string, exclusive bool, create func(temp string) error) error {
+	dirFD, temp := int(dir.Fd()), tempPrefix+rand.Text()
 	err := create(temp)
 	if err != nil {
 		return err
 	}
-	if isNew {
-		err = renameNew(at, temp, name)
+	if exclusive {
+		err = renameNew(dirFD, temp, name)
 	} else {
-		err = unix.Renameat(at, temp, at, name)
+		err = unix.Renameat(dirFD, temp, dirFD, name)
 	}
 	if err != nil {
-		_ = unix.Unlinkat(at, temp, 0)
+		_ = unix.Unlinkat(dirFD, temp, 0)
 	}
 	return err
 }
 
-// createFile creates and fills a file. After a failure nothing is left.
-func createFile(dir *os.File, name string, perm fs.FileMode, sync bool, fill func(*newFile) error) error {
+// createFile creates the file name in dir, which must not exist yet, and calls fill to write it. If sync is set, it
+// flushes the file to the disk. After a failure the file is deleted.
+func createFile(dir *os.File, name string, perm fs.FileMode, sync bool, fill func(*rawFile) error) error {
 	fd, err := -1, error(unix.EINTR)
-	for errors.Is(err, unix.EINTR) { // as network file systems may answer
+	for errors.Is(err, unix.EINTR) { // network file systems may return EINTR
 		fd, err = unix.Openat(int(dir.Fd()), name, unix.O_WRONLY|unix.O_CREAT|unix.O_EXCL|unix.O_CLOEXEC, uint32(perm))
 	}
 	if err != nil {
 		return err
 	}
-	file := &newFile{fd: fd}
+	file := &rawFile{fd: fd}
 	err = fill(file)
 	if err == nil && sync {
-		err = file.os().Sync()
+		err = file.osFile().Sync()
 	}
 	if err = errors.Join(err, file.close()); err != nil {
 		_ = unix.Unlinkat(int(dir.Fd()), name, 0)
@@ -64,7 +67,8 @@ func createFile(dir *os.File, name string, perm fs.FileMode, sync bool, fill fun
 	return err
 }
 
-// renameNew renames a file in a directory. It fails if the new name exists.
+// renameNew renames a file in the directory with the descriptor dir. It returns errConcurrentChange if the new name
+// exists.
 func renameNew(dir int, from, to string) error {
 	err := renameExclusive(dir, from, to)
 	if errors.Is(err, unix.EINVAL) || errors.Is(err, errors.ErrUnsupported) { // not on every file system
@@ -73,20 +77,22 @@ func renameNew(dir int, from, to string) error {
 		}
 	}
 	if errors.Is(err, fs.ErrExist) {
-		return errMeanwhile
+		return errConcurrentChange
 	}
 	return err
 }
 
-func text(text []byte) func(*newFile) error {
-	return func(file *newFile) error {
+// fillText returns a fill function for createFile that writes text.
+func fillText(text []byte) func(*rawFile) error {
+	return func(file *rawFile) error {
 		_, err := file.Write(text)
 		return err
 	}
 }
 
-// removeDirs removes the empty directories around a path, except needed ones and links.
-func removeDirs(root *os.Root, name string, needed map[string]bool) {
+// removeEmptyParents removes the empty parent directories of name, from the innermost one up. It stops at a directory
+// in needed and at a symbolic link.
+func removeEmptyParents(root *os.Root, name string, needed map[string]bool) {
 	for dir := path.Dir(name); dir != "." && !needed[dir]; dir = path.Dir(dir) {
 		if info, err := root.Lstat(dir); err == nil && (!info.IsDir() || root.Remove(dir) != nil) {
 			return
@@ -94,8 +100,8 @@ func removeDirs(root *os.Root, name string, needed map[string]bool) {
 	}
 }
 
-// temps returns the temporary files and directories in a directory, which killed runs left.
-func temps(root *os.Root, dir string) []string {
+// tempFilesIn returns the temporary files and directories in a directory, which killed runs left.
+func tempFilesIn(root *os.Root, dir string) []string {
 	var out []string
 	for _, name := range namesIn(root, dir) {
 		random, ok := strings.CutPrefix(name, tempPrefix)
@@ -106,7 +112,7 @@ func temps(root *os.Root, dir string) []string {
 	return out
 }
 
-// namesIn returns the names in a directory, without a look at each file. An unreadable directory has none.
+// namesIn returns the names in dir, without calling stat for each file. It returns nil if dir cannot be opened.
 func namesIn(root *os.Root, dir string) []string {
 	file, err := root.OpenFile(dir, os.O_RDONLY|unix.O_DIRECTORY, 0)
 	if err != nil {
@@ -117,21 +123,21 @@ func namesIn(root *os.Root, dir string) []string {
 	return names
 }
 
-// textLike returns how to create a file with the owner and the permissions of another one, less some. Without one, the
-// umask decides.
-func textLike(content []byte, old fs.FileInfo, withheld fs.FileMode) (perm fs.FileMode, fill func(*newFile) error) {
+// fillTextLike returns the arguments for createFile that write content with the owner and the permissions of old, less
+// the bits in withheld. If old is nil or not a regular file, the umask decides.
+func fillTextLike(content []byte, old fs.FileInfo, withheld fs.FileMode) (perm fs.FileMode, fill func(*rawFile) error) {
 	if old == nil || !old.Mode().IsRegular() {
-		return 0o666 &^ withheld, text(content)
+		return 0o666 &^ withheld, fillText(content)
 	}
-	return 0o600, func(to *newFile) error {
-		return textWithMode(content, view.OwnerOf(old).Take(to.os().Chown, old.Mode().Perm()&^withheld))(to)
+	return 0o600, func(to *rawFile) error {
+		return fillTextWithMode(content, view.OwnerOf(old).Take(to.osFile().Chown, old.Mode().Perm()&^withheld))(to)
 	}
 }
 
-// textWithMode fills a file, and gives it exactly some permissions.
-func textWithMode(content []byte, mode fs.FileMode) func(*newFile) error {
-	return func(file *newFile) error {
-		_ = file.os().Chmod(mode) // not every file system has them
-		return text(content)(file)
+// fillTextWithMode is like fillText, but also sets the permissions to exactly mode, regardless of the umask.
+func fillTextWithMode(content []byte, mode fs.FileMode) func(*rawFile) error {
+	return func(file *rawFile) error {
+		_ = file.osFile().Chmod(mode) // not every file system supports permissions
+		return fillText(content)(file)
 	}
 }

@@ -90,7 +90,7 @@ func (e *Edit) apply(raw []byte) ([]byte, error) {
 	case doc.File.Text != e.doc.File.Text:
 		return nil, changeset.ErrChanged
 	case yamledit.Repeats(e.doc.Root, e.node):
-		return nil, yamledit.ErrForm
+		return nil, yamledit.ErrUnsupportedForm
 	}
 	doc.File, doc.Root = e.doc.File, e.doc.Root // the edit has their spans
 	comments := yamledit.Comments{}

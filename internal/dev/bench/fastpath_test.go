@@ -17,18 +17,18 @@ type workload struct {
 
 const boards = "name: a\nmatrix:\n  e: [p, q, r, s]\n  board:\n    - b#\n"
 
-// workloads each name their fast path. [BenchmarkAgain] shows output.comparison.isPast and output.reader.isUpToDate,
-// and [BenchmarkValidate] shows cli.collectLate and lint.twins.
+// workloads each name their fast path. [BenchmarkAgain] shows output.comparison.matchesPrevious and
+// output.configReader.isUpToDate, and [BenchmarkValidate] shows cli.tuneGC and lint.twins.
 var workloads = []workload{
-	// bundle.found.differences
+	// bundle.searchResult.changedPaths
 	{"directory", "diff --from ../old", 256, 2_000, map[string]string{
 		"gizmo/image.yaml": "assets: [tree]\n", "gizmo/tree/f#": "#\n", "gizmo/tree/release": "VERSION\n",
 	}},
-	// bundle.image.unnamed
+	// bundle.image.listedExcept
 	{"assets", "validate", 4_096, 2_000, map[string]string{
 		"gizmo/image.yaml": "assets: [tree]\n", "gizmo/tree/f#": "#\n",
 	}},
-	// bundle.image.inputsOf
+	// bundle.image.internInputs
 	{"named-files", "validate", 0, 256, map[string]string{
 		"image.yaml": boards + "config:\n  os:\n    additionalFiles:\n      - { source: f#, destination: /f# }\n",
 		"f#":         "#\n",

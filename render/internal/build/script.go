@@ -18,18 +18,18 @@ import (
 	"tailor/render/output"
 )
 
-// logDir is the default directory of the logs, below that of the images.
+// logDir is the default directory for the logs, inside the images directory.
 const logDir = ".logs"
 
-// check asks the script whether an image is current.
-func (b *builder) check(ctx context.Context, c commands.Call) bool {
-	said, _ := exec.CommandContext(ctx, "sh", commands.ShellArgs(b.list, c, commands.ModeCheck)...).Output()
-	return string(said) == "current\n"
+// isUpToDate runs the script in check mode, and reports whether the image of c is current.
+func (b *builder) isUpToDate(ctx context.Context, c commands.Call) bool {
+	out, _ := exec.CommandContext(ctx, "sh", commands.ShellArgs(b.list, c, commands.ModeCheck)...).Output()
+	return string(out) == "current\n"
 }
 
-// build runs the script, and writes what it prints into the log of the call. When the context ends, it waits until the
+// runScript runs the script to build c, and writes its output to the log of c. When ctx is done, it waits until the
 // script has removed the unfinished image.
-func (b *builder) build(ctx context.Context, c commands.Call) error {
+func (b *builder) runScript(ctx context.Context, c commands.Call) error {
 	log, err := os.OpenFile(b.logFile(c.Slug), os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
 	if err != nil {
 		return err
@@ -44,7 +44,7 @@ func (b *builder) build(ctx context.Context, c commands.Call) error {
 		// The script stays in the foreground, where sudo can ask for a password, and Ctrl-C reaches every process.
 		cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
 	} else {
-		subprocess.InGroup(cmd) // a CI service may signal tailor alone
+		subprocess.InGroup(cmd) // a CI service may signal only tailor, not its children
 	}
 	if err := cmd.Run(); cmd.ProcessState == nil || !cmd.ProcessState.Success() {
 		return err
@@ -61,9 +61,10 @@ func hasTerminal() bool {
 	return err == nil
 }
 
-// makeDirectories makes the directories for the images and the logs. If the one for the images is new, git ignores it.
+// makeDirectories creates the directories for the images and the logs, and reports whether that succeeded. A new images
+// directory gets a .gitignore that ignores everything.
 func (b *builder) makeDirectories() bool {
-	_, missing := os.Lstat(b.Images)
+	_, statErr := os.Lstat(b.Images)
 	for _, dir := range []string{b.Images, filepath.Dir(b.logFile("any"))} {
 		if err := os.MkdirAll(dir, 0o777); err != nil {
 			b.report.Add(diag.New(output.CodeWrite, source.NewOutputPath(dir).Whole(),
@@ -71,7 +72,7 @@ func (b *builder) makeDirectories() bool {
 			return false
 		}
 	}
-	if missing != nil {
+	if statErr != nil {
 		_ = os.WriteFile(filepath.Join(b.Images, ".gitignore"), []byte("*\n"), 0o666) //nolint:gosec // the umask decides
 	}
 	return true
@@ -86,13 +87,13 @@ func (b *builder) readLog(slug string) []byte {
 	return text
 }
 
-// sizeOf returns the size of an image, which may be a directory, and whether it exists.
-func sizeOf(image string) (size int64, exists bool) {
+// imageSize returns the size of an image, which may be a directory, and whether it exists.
+func imageSize(image string) (size int64, exists bool) {
 	if _, err := os.Stat(image); err != nil {
 		return 0, false
 	}
 	_ = filepath.Walk(render.WithoutLinks(image), func(_ string, info fs.FileInfo, err error) error {
-		if err == nil && info.Mode().IsRegular() { // a part may belong to root
+		if err == nil && info.Mode().IsRegular() { // skip what cannot be read, which may belong to root
 			size += info.Size()
 		}
 		return nil

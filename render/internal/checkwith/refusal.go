@@ -30,7 +30,7 @@ func refusal(program string, config bundle.Config, said, end string) []diag.Diag
 		paths[i] = strings.TrimPrefix(line.Path(), "config")
 	}
 	var out []diag.Diagnostic
-	for _, named := range subprocess.Lines(said, config.Path, paths) {
+	for _, named := range subprocess.FindMentions(said, config.Path, paths) {
 		if line := lines[named.Line-1]; !line.Span.IsZero() {
 			d := fault(line.Span, named.Text)
 			d.Labels[0].Via = line.Node.Via.Sites()

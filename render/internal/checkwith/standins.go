@@ -65,5 +65,5 @@ func noteGenerated(all map[string]bool, c *bundle.Config) {
 func isGenerated(c *bundle.Config, name string) bool {
 	fromImage, err := filepath.Rel(path.Dir(c.Path), name)
 	name = path.Join(c.Cell.Image.Dir, fromImage)
-	return err == nil && layout.Fills(c.Cell.Image.Generated, name)
+	return err == nil && layout.Overlaps(c.Cell.Image.Generated, name)
 }

@@ -15,44 +15,46 @@ import (
 const baseHelp = "write `base:` with one of `path: FILE`, `ref: SLOT`, `cell: SLUG`, " +
 	"`oci: { uri: REGISTRY/NAME:TAG }` and `azureLinux: { variant: minimal-os, version: \"3.0\" }`"
 
-// addBase adds the flags for the base. Extra arguments come first, then `base`, then `input.image` of the config.
-func (c *cell) addBase() {
-	n := cmp.Or(set(c.Base, "path"), set(c.Base, "ref"), set(c.Base, "oci"), set(c.Base, "azureLinux"),
-		set(c.Base, "cell"))
-	base, file := c.Cell.ResolvedBase(), c.given(ic.FlagImageFile)
+// addBaseFlags adds the flags for the base image. A flag after `--` takes precedence over `base`, and `base` over
+// `input.image` in the config.
+func (c *callBuilder) addBaseFlags() {
+	n := cmp.Or(getNonNull(c.Base, "path"), getNonNull(c.Base, "ref"), getNonNull(c.Base, "oci"), getNonNull(c.Base, "azureLinux"),
+		getNonNull(c.Base, "cell"))
+	base, file := c.Cell.ResolvedBase(), c.findExtraFlag(ic.FlagImageFile)
 	switch {
-	case !c.op.Takes(ic.FlagImageFile):
+	case !c.op.Accepts(ic.FlagImageFile):
 		if n != nil {
-			c.ignore(place(n), "`operation: "+c.op.Name+"` uses no base", "remove `base`, or `operation` to customize it")
+			c.warnIgnored(labelOf(n), "`operation: "+c.op.Name+"` uses no base", "remove `base`, or `operation` to customize it")
 		}
 	case file != nil:
 		c.call.base, c.baseAt = argPath(file.value), file.at
 		c.bases.add(file.value, c.Cell.Arch, &yamltree.Node{Span: file.at.Span})
-	case c.given(ic.FlagImage) != nil:
-		c.addCache(yamltree.NewString(c.given(ic.FlagImage).value, yamltree.Plain, c.given(ic.FlagImage).at.Span))
+	case c.findExtraFlag(ic.FlagImage) != nil:
+		c.addImageCache(yamltree.NewString(c.findExtraFlag(ic.FlagImage).value, yamltree.Plain, c.findExtraFlag(ic.FlagImage).at.Span))
 	case c.parent != nil:
-		c.addParent()
+		c.addParentBase()
 	case base.Path != "":
-		c.addFile(base.Path, n)
+		c.addBaseFile(base.Path, n)
 	case base.Image != "":
-		c.addImage(base.Image, n)
+		c.addRegistryBase(base.Image, n)
 	case n != nil && base.Cell == "":
-		c.miss(ic.CodeNoBase, place(n), "the base is incomplete", baseHelp)
+		c.reportMissing(ic.CodeNoBase, labelOf(n), "the base is incomplete", baseHelp)
 	default:
-		c.addInput()
+		c.addBaseFromConfig()
 	}
-	if n != nil && c.op.Takes(ic.FlagImageFile) {
-		c.checkHiddenInput(n)
+	if n != nil && c.op.Accepts(ic.FlagImageFile) {
+		c.checkOverriddenInput(n)
 	}
 }
 
-// checkHiddenInput warns if the config names another base than n does, which is in `base`. The flag wins.
-func (c *cell) checkHiddenInput(n *yamltree.Node) {
+// checkOverriddenInput warns if `input.image` in the config names a different base image than n, the value in `base`.
+// That one is passed as a flag, which overrides the config.
+func (c *callBuilder) checkOverriddenInput(n *yamltree.Node) {
 	for _, config := range c.chain.configs {
-		file, uri := ic.FieldInputFile.In(config.root), set(ic.FieldInputOCI.In(config.root), "uri")
+		file, uri := ic.FieldInputFile.In(config.root), getNonNull(ic.FieldInputOCI.In(config.root), "uri")
 		release := ic.FieldInputAzureLinux.In(config.root)
 		var named render.ResolvedBase
-		switch variant, version := set(release, "variant"), set(release, "version"); {
+		switch variant, version := getNonNull(release, "variant"), getNonNull(release, "version"); {
 		case file != nil && file.Value != "":
 			named.Path = relpath.Resolve(config.dir, file.Value)
 		case uri != nil:
@@ -64,7 +66,7 @@ func (c *cell) checkHiddenInput(n *yamltree.Node) {
 		}
 		isParent := c.parent != nil && path.Base(named.Path) == c.parent.Output.ImageFile()
 		if named != c.Cell.ResolvedBase() && !isParent {
-			d := warning(ic.CodeIgnored, place(cmp.Or(file, uri, release)),
+			d := newWarning(ic.CodeIgnored, labelOf(cmp.Or(file, uri, release)),
 				"the image is built from `base`, not from this `input.image`",
 				"remove `input.image` from the config, or remove `base` to build from it")
 			d.Labels = append(d.Labels, n.Label("the base that is used"))
@@ -74,89 +76,94 @@ func (c *cell) checkHiddenInput(n *yamltree.Node) {
 	}
 }
 
-// set returns the value of a key, or nil if it is null.
-func set(n *yamltree.Node, key string) *yamltree.Node {
+// getNonNull returns the value of key in the map n, or nil if it is missing or null.
+func getNonNull(n *yamltree.Node, key string) *yamltree.Node {
 	if n = n.Get(key); n.IsNull() {
 		return nil
 	}
 	return n
 }
 
-// addInput adds the flags for a base that the config names. A file is named by a flag too: then the call does not
-// depend on a link in the output directory.
-func (c *cell) addInput() {
+// addBaseFromConfig adds the flags for the base image that `input.image` in the config names. A file is also passed as
+// a flag, so that the call does not depend on a link in the output directory.
+func (c *callBuilder) addBaseFromConfig() {
 	for _, config := range c.chain.configs {
 		if n := ic.FieldInputFile.In(config.root); n != nil && n.Value != "" {
-			c.addFile(relpath.Resolve(config.dir, n.Value), n)
+			c.addBaseFile(relpath.Resolve(config.dir, n.Value), n)
 			return
 		}
 		if cmp.Or(ic.FieldInputOCI.In(config.root), ic.FieldInputAzureLinux.In(config.root)) != nil {
-			c.addCache(ic.FieldInputOCI.In(config.root).Get("uri"), ic.FieldInputAzureLinux.In(config.root))
+			c.addImageCache(ic.FieldInputOCI.In(config.root).Get("uri"), ic.FieldInputAzureLinux.In(config.root))
 			c.checkPlatform(ic.FieldInputPlatform.In(config.root))
 			return
 		}
 	}
 	if c.chain.incomplete {
-		c.addCache() // a base config may name a registry
-		c.call.fetchesOwnArch = false
+		c.addImageCache() // a base config may name a registry
+		c.call.pullsHostArch = false
 	} else {
-		c.miss(ic.CodeNoBase, place(cmp.Or(c.Base, c.Cell.Image.Node().Get("name"))), "the cell has no base", baseHelp)
+		c.reportMissing(ic.CodeNoBase, labelOf(cmp.Or(c.Base, c.Cell.Image.Node().Get("name"))), "the cell has no base", baseHelp)
 	}
 }
 
-func (c *cell) addFile(name string, n *yamltree.Node) {
+// addBaseFile makes the file name the base image. name is relative to the workspace root, and n is the value that names
+// it.
+func (c *callBuilder) addBaseFile(name string, n *yamltree.Node) {
 	c.bases.add(name, c.Cell.Arch, n)
-	c.call.base, c.baseAt = c.fromRoot(name, n), place(n)
-	c.add(ic.FlagImageFile, c.call.base)
+	c.call.base, c.baseAt = c.checkedArgPath(name, n), labelOf(n)
+	c.addFlag(ic.FlagImageFile, c.call.base)
 }
 
-func (c *cell) addImage(image string, n *yamltree.Node) {
+// addRegistryBase makes image, a reference to a registry, the base image. n is the value that names it.
+func (c *callBuilder) addRegistryBase(image string, n *yamltree.Node) {
 	switch {
-	case !c.op.Takes(ic.FlagImage):
-		c.refuse(ic.CodeArgument, place(n), "`operation: "+c.op.Name+"` cannot fetch a base from a registry",
+	case !c.op.Accepts(ic.FlagImage):
+		c.reportUnbuildable(ic.CodeArgument, labelOf(n), "`operation: "+c.op.Name+"` cannot fetch a base from a registry",
 			"fetch it yourself, and name the file with `path` or `ref`")
-	case !ic.IsImage(image):
-		c.refuse(ic.CodeArgument, place(n), "`"+image+"` cannot be the name of an image in a registry", baseHelp)
+	case !ic.IsImageRef(image):
+		c.reportUnbuildable(ic.CodeArgument, labelOf(n), "`"+image+"` cannot be the name of an image in a registry", baseHelp)
 	default:
-		c.checkFlagPreview(ic.FlagImage, place(n))
-		c.add(ic.FlagImage, image)
-		c.addCache(n)
+		c.checkFlagPreview(ic.FlagImage, labelOf(n))
+		c.addFlag(ic.FlagImage, image)
+		c.addImageCache(n)
 	}
 }
 
-// addParent makes the image of another cell the base.
-func (c *cell) addParent() {
-	c.call.base, c.baseAt = c.imageOf(c.parent.Output), c.parent.At
-	c.add(ic.FlagImageFile, c.call.base)
+// addParentBase makes the image of c.parent the base image.
+func (c *callBuilder) addParentBase() {
+	c.call.base, c.baseAt = c.imagePath(c.parent.Output), c.parent.At
+	c.addFlag(ic.FlagImageFile, c.call.base)
 }
 
-// addCache adds the cache for a base in a registry, which some values name.
-func (c *cell) addCache(names ...*yamltree.Node) {
-	c.call.cache, c.call.fetchesOwnArch = argPath(c.options.Images, cacheDir), true
-	c.add(ic.FlagImageCache, c.call.cache)
-	if own := c.given(ic.FlagImageCache); own != nil {
-		c.call.cache = argPath(own.value)
+// addImageCache adds the cache directory for a base image from a registry. names are the values that identify the base
+// image, and may be nil; their hash becomes the downloadID.
+func (c *callBuilder) addImageCache(names ...*yamltree.Node) {
+	c.call.cache, c.call.pullsHostArch = argPath(c.options.Images, cacheDir), true
+	c.addFlag(ic.FlagImageCache, c.call.cache)
+	if userFlag := c.findExtraFlag(ic.FlagImageCache); userFlag != nil {
+		c.call.cache = argPath(userFlag.value)
 	}
 	id := []byte(c.Cell.Arch)
 	for _, n := range names {
 		if id = yamltree.AppendData(id, n); n != nil {
-			c.baseAt = place(n)
+			c.baseAt = labelOf(n)
 		}
 	}
-	c.call.download = shortSum(string(id))
+	c.call.downloadID = shortHash(string(id))
 }
 
-// checkPlatform looks at the platform that a config asks of a registry, if it has one.
-func (c *cell) checkPlatform(n *yamltree.Node) {
+// checkPlatform rejects n, the platform that the config requests from a registry, if it names another architecture than
+// the cell's. n may be nil.
+func (c *callBuilder) checkPlatform(n *yamltree.Node) {
 	if n == nil {
 		return
 	}
 	text := cmp.Or(n.Get("architecture"), n).Value
 	for _, arch := range matrix.Arches {
 		if strings.Contains(text, arch) && arch != c.Cell.Arch {
-			c.refuse(ic.CodeArgument, place(n), "the base is for `"+arch+"`, the cell for `"+c.Cell.Arch+"`",
+			c.reportUnbuildable(ic.CodeArgument, labelOf(n), "the base is for `"+arch+"`, the cell for `"+c.Cell.Arch+"`",
 				"give the image the axis `arch`, and write `linux/${arch}`")
 		}
 	}
-	c.call.fetchesOwnArch = !strings.Contains(text, c.Cell.Arch)
+	c.call.pullsHostArch = !strings.Contains(text, c.Cell.Arch)
 }

@@ -13,41 +13,42 @@ import (
 	"tailor/render/bundle"
 )
 
-// The directories below that of the images.
+// The subdirectories of the images directory.
 const (
 	buildDir = ".build" // has a directory for each slug, so that calls can run at once
 	cacheDir = ".cache" // bases from registries
 	doneDir  = ".done"  // the record of what each image was built from, and locks
 )
 
-// compressionKey is the option of an output for [ic.FlagCompression].
+// compressionKey is the key in an entry of `outputs` that sets [ic.FlagCompression].
 const compressionKey = "cosiCompressionLevel"
 
-// draft is a call with its problems.
+// draft is a call under construction, with the problems found in it so far.
 type draft struct {
-	call     Call
-	baseAt   diag.Label
-	side     []sideOutput
-	problems []diag.Diagnostic
+	call        Call
+	baseAt      diag.Label // where the base image is named
+	sideOutputs []sideOutput
+	problems    []diag.Diagnostic
 }
 
-// cell is the state of one draft while it is made.
-type cell struct {
+// callBuilder builds and checks the draft for one output of a cell.
+type callBuilder struct {
 	*Planner
 	render.Rendering
 	draft
 
-	op     *ic.Operation
-	chain  chain
-	parent *bundle.Parent // whose image is the base, or nil
-	flags  []flag         // the extra arguments that this call takes
+	op         *ic.Operation // the subcommand of Image Customizer
+	chain      configChain
+	parent     *bundle.Parent // the cell whose image is the base image, or nil
+	extraFlags []extraFlag    // the flags after `--` that apply to this call
 }
 
-// fill adds the flags of the cell, and checks them.
-func (c *cell) fill() {
+// addAndCheckFlags adds the flags that follow from the settings of the cell, and checks them and the config. It is the
+// part of building a call that [Check] runs too.
+func (c *callBuilder) addAndCheckFlags() {
 	c.call.Slug = c.Output.Slug
-	c.flags = slices.DeleteFunc(parseFlags(c.filledExtra()), c.isForOthers)
-	c.addBase()
+	c.extraFlags = slices.DeleteFunc(parseExtraFlags(c.expandExtraArgs()), c.isForOtherCalls)
+	c.addBaseFlags()
 	c.addRPMSources()
 	c.addCompression()
 	c.addSideOutputs()
@@ -56,41 +57,42 @@ func (c *cell) fill() {
 	c.checkConfig()
 }
 
-// finish completes the call.
-func (c *cell) finish(config *bundle.Config) {
-	c.ignoredOptions()
-	c.ignoredOutputPath()
+// completeCall runs the checks that only a real call needs, and fills in the files, the output and the final arguments.
+func (c *callBuilder) completeCall(config *bundle.Config) {
+	c.checkOutputOptions()
+	c.checkOutputPath()
 	c.checkSigning()
 	c.checkRunner()
-	c.addFiles(config)
+	c.addBundleFiles(config)
 	c.addFlagFiles()
 	call := &c.call
 	call.Arch, call.Digest = c.Cell.Arch, config.Digest
-	call.Output, call.isDir = c.imageOf(c.Output), ic.Extension(c.Output.Format) == ""
+	call.Output, call.isDir = c.imagePath(c.Output), ic.Extension(c.Output.Format) == ""
 	args := []string{c.op.Name}
-	if c.given(ic.FlagBuildDir) == nil {
+	if c.findExtraFlag(ic.FlagBuildDir) == nil {
 		args = append(args, ic.FlagBuildDir, argPath(c.options.Images, buildDir, call.Slug))
 	}
-	if c.op.Takes(ic.FlagConfig) {
+	if c.op.Accepts(ic.FlagConfig) {
 		args = append(args, ic.FlagConfig, argPath(c.options.Configs, config.Path))
 	}
 	call.Args = slices.Concat(args, call.Args, []string{ic.FlagFormat, c.Output.Format, ic.FlagOutput, call.Output})
-	for _, f := range c.flags {
+	for _, f := range c.extraFlags {
 		call.extra = append(call.extra, f.words...)
 	}
 	call.Args = append(call.Args, call.extra...)
 	call.isVersioned = c.Output.ImageName != "" || c.Cell.Overrides() != nil
 }
 
-// add adds a flag, unless the extra arguments replace it.
-func (c *cell) add(name, value string) {
-	if !c.checkOnly && (name == ic.FlagRPMSource || c.given(name) == nil) {
+// addFlag appends a flag to the call, unless the user overrides it after `--`. RPM sources accumulate instead. It does
+// nothing for [Check].
+func (c *callBuilder) addFlag(name, value string) {
+	if !c.checkOnly && (name == ic.FlagRPMSource || c.findExtraFlag(name) == nil) {
 		c.call.Args = append(c.call.Args, name, value)
 	}
 }
 
-func (c *cell) addRPMSources() {
-	if !c.op.Takes(ic.FlagRPMSource) {
+func (c *callBuilder) addRPMSources() {
+	if !c.op.Accepts(ic.FlagRPMSource) {
 		return
 	}
 	const help = "write the path of a `.repo` file or of a directory of RPMs; a URL belongs into a `.repo` file"
@@ -98,29 +100,29 @@ func (c *cell) addRPMSources() {
 		name := relpath.Resolve(c.Cell.Image.Dir, n.Value)
 		switch {
 		case n.IsNull() || n.Value == "":
-			c.refuse(ic.CodeArgument, place(n), "an RPM source must be a path", help)
+			c.reportUnbuildable(ic.CodeArgument, labelOf(n), "an RPM source must be a path", help)
 		case strings.Contains(n.Value, "://"), !ic.IsRepoFile(name) && c.isRegular(name):
-			c.refuse(ic.CodeArgument, place(n), "`"+n.Value+"` cannot be an RPM source", help)
+			c.reportUnbuildable(ic.CodeArgument, labelOf(n), "`"+n.Value+"` cannot be an RPM source", help)
 		default:
-			c.add(ic.FlagRPMSource, ic.RPMSourceValue(c.fromRoot(name, n)))
+			c.addFlag(ic.FlagRPMSource, ic.RPMSourceValue(c.checkedArgPath(name, n)))
 		}
 	}
 }
 
-func (c *cell) addCompression() {
+func (c *callBuilder) addCompression() {
 	n := c.Cell.Options(c.Output).Get(compressionKey)
 	if n.IsNull() {
 		return
 	}
 	switch level, err := strconv.Atoi(n.Value); {
 	case err != nil || level < ic.MinCompression || level > ic.MaxCompression:
-		c.refuse(ic.CodeArgument, place(n),
+		c.reportUnbuildable(ic.CodeArgument, labelOf(n),
 			fmt.Sprintf("`%s` must be a number from %d to %d", compressionKey, ic.MinCompression, ic.MaxCompression),
 			"write such a number, or remove the key for the default")
-	case slices.Contains(ic.Compressed, c.Output.Format):
-		c.add(ic.FlagCompression, strconv.Itoa(level))
+	case slices.Contains(ic.CompressedFormats, c.Output.Format):
+		c.addFlag(ic.FlagCompression, strconv.Itoa(level))
 	default:
-		c.ignore(place(n), "`"+compressionKey+"` has no effect on the format `"+c.Output.Format+"`",
-			"remove it: only "+diag.List(ic.Compressed)+" are compressed")
+		c.warnIgnored(labelOf(n), "`"+compressionKey+"` has no effect on the format `"+c.Output.Format+"`",
+			"remove it: only "+diag.List(ic.CompressedFormats)+" are compressed")
 	}
 }

@@ -10,21 +10,22 @@ import (
 	"tailor/render/bundle"
 )
 
-// chain is a config and its base configs. For a single value, the first one that has it counts.
-type chain struct {
+// configChain is a config followed by its base configs. For a single value, the first config that sets it wins.
+type configChain struct {
 	configs []configFile
-	// incomplete says that a base config could not be read, for example a generated one. It may have any value.
+	// incomplete is true if a base config could not be read, for example a generated one. That config may set any
+	// value.
 	incomplete bool
 }
 
-// configFile is a config with the directory at which its paths start, from the root of the workspace.
+// configFile is a parsed config. Its relative paths are resolved against dir, which is relative to the workspace root.
 type configFile struct {
 	root *yamltree.Node
 	dir  string
 }
 
-// get returns the value of a field, or nil.
-func (c chain) get(field ic.Field) *yamltree.Node {
+// get returns the value of field in the first config that sets it, or nil.
+func (c configChain) get(field ic.Field) *yamltree.Node {
 	for _, config := range c.configs {
 		if n := field.In(config.root); n != nil {
 			return n
@@ -33,24 +34,25 @@ func (c chain) get(field ic.Field) *yamltree.Node {
 	return nil
 }
 
-// lacks reports whether a preview is sure to be missing.
-func (c chain) lacks(preview string) bool {
-	return !c.incomplete && !slices.ContainsFunc(c.configs, func(f configFile) bool { return ic.Enables(f.root, preview) })
+// lacksPreview reports whether it is certain that no config of c enables the preview feature.
+func (c configChain) lacksPreview(preview string) bool {
+	return !c.incomplete && !slices.ContainsFunc(c.configs, func(f configFile) bool { return ic.EnablesPreview(f.root, preview) })
 }
 
-// ownChain returns the chain of a rendering without its base configs.
-func ownChain(r render.Rendering) chain {
-	return chain{configs: []configFile{{r.Config, r.Cell.Image.Dir}}}
+// newConfigChain returns a chain that has only the config of r, without its base configs.
+func newConfigChain(r render.Rendering) configChain {
+	return configChain{configs: []configFile{{r.Config, r.Cell.Image.Dir}}}
 }
 
-// add adds the base configs that a bundle found. bundleRoot is the path of its root from that of the workspace.
-func (c *chain) add(bases []bundle.BaseConfig, bundleRoot string) {
-	named := len(ic.FieldBaseConfigs.In(c.configs[0].root).List())
+// addBaseConfigs appends the base configs that the bundle has read, and marks c incomplete if any is missing.
+// bundleRoot is the root of the bundle, relative to the workspace root.
+func (c *configChain) addBaseConfigs(bases []bundle.BaseConfig, bundleRoot string) {
+	unread := len(ic.FieldBaseConfigs.In(c.configs[0].root).List())
 	for _, base := range slices.Backward(bases) {
 		if base.Root != nil {
 			c.configs = append(c.configs, configFile{base.Root, filepath.Join(bundleRoot, filepath.Dir(base.Path))})
-			named += len(ic.FieldBaseConfigs.In(base.Root).List()) - 1
+			unread += len(ic.FieldBaseConfigs.In(base.Root).List()) - 1
 		}
 	}
-	c.incomplete = named > 0
+	c.incomplete = unread > 0
 }

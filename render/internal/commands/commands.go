@@ -33,26 +33,27 @@ type Options struct {
 	Arch                             string
 }
 
-// Call builds one output of a cell. Its paths start at the current directory.
+// Call is the invocation of Image Customizer that builds one output of a cell. Its paths are relative to the current
+// directory.
 type Call struct {
 	Slug   string `json:"slug"`
 	Arch   string `json:"arch"`
 	Digest string `json:"digest"`
-	// Output is the image.
+	// Output is the path of the image.
 	Output string `json:"output"`
 	// Args are the arguments of Image Customizer, the subcommand first.
 	Args []string `json:"args"`
-	// Parents are the slugs of the images that it is made from.
+	// Parents are the slugs of the images that this image is built from.
 	Parents []string `json:"parents,omitempty"`
 
 	files
 
-	fetchesOwnArch bool     // the base comes from a registry, which gives the one for the machine that asks
-	base           string   // the file of the base, or ""
-	isDir          bool     // Output is a directory
-	extra          []string // the arguments after `--` that are among Args
-	// isVersioned is true if the image, or one that is made from it, has an `imageName` or a param from `--set`. It must
-	// not be built from a config that was rendered with other values.
+	pullsHostArch bool     // a registry picks the base image by the architecture of the machine that pulls
+	base          string   // the path of the base image file, or ""
+	isDir         bool     // Output is a directory
+	extra         []string // the user's arguments after `--` that were added to Args
+	// isVersioned is true if the image, or one that is built from it, has an `imageName` or a param from `--set`. Such
+	// an image must not be built from a config that was rendered with other values.
 	isVersioned bool
 }
 
@@ -69,22 +70,23 @@ type Planner struct {
 	w          *render.Workspace
 	plan       *render.Plan
 	options    Options
-	root       string // of the workspace, absolute and without links
-	here       string // the current directory, likewise
-	extra      []flag // before their names are filled in
-	bases      baseUsers
-	hasProgram bool // the user has named one
+	root       string      // the workspace root, absolute and with symlinks resolved
+	workDir    string      // the current directory, likewise
+	extra      []extraFlag // the flags after `--`, with `${name}`s not yet expanded
+	bases      baseArchChecker
+	hasProgram bool // Options.Program was set, so the default is not used
 	// RefuseUnsigned makes `signing` an error. Otherwise it is a warning.
 	RefuseUnsigned bool
-	regular        sync.Map // the answers of isRegular
-	// checkOnly makes no calls. Errors become warnings, and nothing is missed that a command line could add.
+	regularCache   sync.Map // caches the results of isRegular, by path
+	// checkOnly is set by [Check]. No calls are built, errors become warnings, and whatever a command line could still
+	// supply is not reported as missing.
 	checkOnly bool
 
 	selected map[string]bool // the slugs that get a call
 
-	mu      sync.Mutex
-	drafts  map[string]*draft           // by slug
-	waiting map[string]render.Rendering // for the bundle to read their base configs, by slug
+	mu       sync.Mutex
+	drafts   map[string]*draft           // by slug
+	deferred map[string]render.Rendering // by slug; checked once the bundle has their base configs and parents
 }
 
 // New prepares the calls for a plan.
@@ -93,55 +95,58 @@ func New(w *render.Workspace, plan *render.Plan, o Options) *Planner {
 	program := strings.TrimSpace(o.Program)
 	o.Program = cmp.Or(program, ic.Program)
 	return &Planner{
-		w: w, plan: plan, options: o, root: render.WithoutLinks(w.Dir()), here: render.WithoutLinks("."),
-		extra: parseFlags(o.Extra), selected: map[string]bool{}, hasProgram: program != "",
-		bases:  baseUsers{byPath: map[string]*baseUse{}},
-		drafts: map[string]*draft{}, waiting: map[string]render.Rendering{},
+		w: w, plan: plan, options: o, root: render.WithoutLinks(w.Dir()), workDir: render.WithoutLinks("."),
+		extra: parseExtraFlags(o.Extra), selected: map[string]bool{}, hasProgram: program != "",
+		bases:  baseArchChecker{byPath: map[string]*baseUse{}},
+		drafts: map[string]*draft{}, deferred: map[string]render.Rendering{},
 	}
 }
 
-// Check looks for what Image Customizer is sure to refuse, however it is called. Call it before the plan is rendered,
-// and the result afterwards to get the warnings. It looks at most configs at once, so that they need not stay in
-// memory.
+// Check looks for what Image Customizer is certain to reject, however it is called. Call it before the plan is
+// rendered, and call warn afterwards to report the warnings. Most configs are checked as soon as they are rendered, so
+// that they need not stay in memory.
 func Check(w *render.Workspace, plan *render.Plan) (warn func(*bundle.Bundle, *diag.Report)) {
 	p := New(w, plan, Options{})
-	p.checkOnly, plan.Inspect = true, p.inspect
+	p.checkOnly, plan.Inspect = true, p.checkOrDefer
 	return func(b *bundle.Bundle, report *diag.Report) {
 		for _, r := range plan.Conversions() {
 			p.addDraft(&bundle.Config{Rendering: r})
 		}
 		for _, c := range b.Configs {
-			if r, ok := p.waiting[c.Output.Slug]; ok {
+			if r, ok := p.deferred[c.Output.Slug]; ok {
 				c.Rendering = r
 				p.addDraft(&c)
 			}
 		}
-		p.report(b, report)
+		p.reportDrafts(b, report)
 	}
 }
 
-// inspect checks a rendering, unless it must wait for the bundle. Several goroutines call it.
-func (p *Planner) inspect(r render.Rendering) {
+// checkOrDefer checks r immediately, unless r has base configs or another cell as its base, which only the bundle
+// resolves. It is safe for concurrent use.
+func (p *Planner) checkOrDefer(r render.Rendering) {
 	if ic.FieldBaseConfigs.In(r.Config) == nil && r.Base.Get("cell") == nil {
 		p.addDraft(&bundle.Config{Rendering: r})
 		return
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.waiting[r.Output.Slug] = r
+	p.deferred[r.Output.Slug] = r
 }
 
+// addDraft builds the draft for config and stores it in p.drafts. For [Check], it discards a draft that has no problems
+// and no side outputs. It is safe for concurrent use.
 func (p *Planner) addDraft(config *bundle.Config) {
 	r := config.Rendering
-	c := cell{Planner: p, Rendering: r, op: ic.OperationNamed(r.Cell.Image.Operation), chain: ownChain(r)}
-	c.chain.add(config.BaseConfigs(), p.w.Settings.BundleRoot)
+	c := callBuilder{Planner: p, Rendering: r, op: ic.OperationNamed(r.Cell.Image.Operation), chain: newConfigChain(r)}
+	c.chain.addBaseConfigs(config.BaseConfigs(), p.w.Settings.BundleRoot)
 	if len(config.Parents) > 0 && config.Parents[0].IsBase {
 		c.parent = &config.Parents[0]
 	}
-	c.fill()
+	c.addAndCheckFlags()
 	if !p.checkOnly {
-		c.finish(config)
-	} else if len(c.problems)+len(c.side) == 0 {
+		c.completeCall(config)
+	} else if len(c.problems)+len(c.sideOutputs) == 0 {
 		return
 	}
 	p.mu.Lock()
@@ -149,8 +154,9 @@ func (p *Planner) addDraft(config *bundle.Config) {
 	p.drafts[r.Output.Slug] = new(c.draft)
 }
 
-// report reports the problems of the drafts, and returns them in the order of the plan, with added parents first.
-func (p *Planner) report(b *bundle.Bundle, report *diag.Report) []*draft {
+// reportDrafts reports the problems of each draft and those that involve several cells. It returns the drafts in the
+// order of the plan, preceded by those of parents that the plan does not have.
+func (p *Planner) reportDrafts(b *bundle.Bundle, report *diag.Report) []*draft {
 	position := map[string]int{}
 	for _, c := range p.plan.Cells {
 		for _, o := range c.Outputs {
@@ -180,18 +186,18 @@ func (p *Planner) List(b *bundle.Bundle, report *diag.Report) *List {
 		p.selected[b.Configs[i].Output.Slug] = true
 	}
 	work.Parallel(len(b.Configs), runtime.GOMAXPROCS(0), func(_, i int) { p.addDraft(&b.Configs[i]) })
-	drafts := p.parentsFirst(p.report(b, report), report)
-	report.Add(p.checkExtra()...)
+	drafts := p.sortParentsFirst(p.reportDrafts(b, report), report)
+	report.Add(p.checkReservedFlags()...)
 	report.Add(p.checkToolchain()...)
-	report.Add(p.ignoredSettings()...)
-	p.checkDirectories(drafts, b, report)
+	report.Add(p.checkUnsupportedKeys()...)
+	p.checkDirectoryOutputs(drafts, b, report)
 	list := &List{Calls: make([]Call, len(drafts)), options: p.options}
 	for i, d := range drafts {
 		list.Calls[i] = d.call
 	}
-	markVersioned(list.Calls)
+	propagateVersioned(list.Calls)
 	if p.options.Format == "json" {
-		list.checkRendered(report)
+		list.checkRenderedDigests(report)
 	}
 	if report.HasErrors() {
 		return nil

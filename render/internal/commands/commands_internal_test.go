@@ -12,12 +12,12 @@ func TestAssignLocks(t *testing.T) {
 	t.Parallel()
 	list := make([]Call, 5)
 	for i, dirs := range []string{"/a", "/b", "/b /a", "/c", ""} {
-		list[i].shared = strings.Fields(dirs)
+		list[i].sharedDirs = strings.Fields(dirs)
 	}
 	assignLocks(list)
 	for i, want := range []bool{true, true, true, false, false} {
-		if c := list[i]; (c.lock == list[0].lock) != want || (c.lock == "") != (len(c.shared) == 0) {
-			t.Errorf("%v has the lock %q, and /a has %q", c.shared, c.lock, list[0].lock)
+		if c := list[i]; (c.lock == list[0].lock) != want || (c.lock == "") != (len(c.sharedDirs) == 0) {
+			t.Errorf("%v has the lock %q, and /a has %q", c.sharedDirs, c.lock, list[0].lock)
 		}
 	}
 }
@@ -38,7 +38,7 @@ func TestArchGuard(t *testing.T) {
 		{"docker run ic", "DOCKER_HOST=unix:///run/docker.sock", own},
 		{"docker run ic", "DOCKER_DEFAULT_PLATFORM=linux/" + other, other},
 		{"podman run --platform linux/" + other + " ic", "", other},
-		{"qemu-" + machines[other] + " ic", "", other},
+		{"qemu-" + unameMachines[other] + " ic", "", other},
 		{"./wrapper", "TAILOR_IC_ARCH=" + own, own},
 		{"./wrapper", "", both},
 		{"ssh builder imagecustomizer", "", both},
@@ -46,7 +46,7 @@ func TestArchGuard(t *testing.T) {
 		{"docker --context remote run ic", "", both},
 		{"docker run ic", "DOCKER_HOST=ssh://builder", both},
 	} {
-		for arch := range machines {
+		for arch := range unameMachines {
 			cmd := exec.CommandContext(t.Context(), "sh", "-ec",
 				scriptFunction("check_arch")+"check_arch slug "+arch+" "+runnerOf(tt.program))
 			cmd.Env = append(strings.Fields(tt.env), "PATH="+os.Getenv("PATH"))
@@ -70,7 +70,7 @@ func TestFilledByRoot(t *testing.T) {
 		{"ic", Call{Output: "images/pxe", isDir: true}, ""},
 	} {
 		l := List{options: Options{Program: tt.program, Images: "images"}}
-		if got := strings.Join(l.filledByRoot(tt.call), " "); got != tt.want {
+		if got := strings.Join(l.rootOwnedDirs(tt.call), " "); got != tt.want {
 			t.Errorf("%+v: got %q", tt, got)
 		}
 	}

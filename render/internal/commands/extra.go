@@ -11,45 +11,46 @@ import (
 	"tailor/render"
 )
 
-// flag is a flag among the extra arguments. value is meaningless for a flag that takes none.
-type flag struct {
+// extraFlag is a flag among the user's arguments after `--`. value is meaningless for a flag that takes none.
+type extraFlag struct {
 	name, value string
-	words       []string // as they were given, up to the next flag
+	words       []string // the flag and the arguments up to the next flag, verbatim
 	at          diag.Label
 }
 
-func (f flag) isBase() bool { return f.name == ic.FlagImageFile || f.name == ic.FlagImage }
+func (f extraFlag) setsBaseImage() bool { return f.name == ic.FlagImageFile || f.name == ic.FlagImage }
 
-func parseFlags(args []render.Arg) []flag {
-	var flags []flag
+// parseExtraFlags groups args into flags. The first argument starts a flag, and so does each one that begins with `--`.
+func parseExtraFlags(args []render.Arg) []extraFlag {
+	var flags []extraFlag
 	for i, arg := range args {
 		name, value, joined := strings.Cut(arg.Value, "=")
 		if !joined && i+1 < len(args) {
 			value = args[i+1].Value
 		}
 		if strings.HasPrefix(name, "--") || flags == nil {
-			flags = append(flags, flag{name: name, value: value, at: diag.Label{Span: arg.Span}})
+			flags = append(flags, extraFlag{name: name, value: value, at: diag.Label{Span: arg.Span}})
 		}
 		flags[len(flags)-1].words = append(flags[len(flags)-1].words, arg.Value)
 	}
 	return flags
 }
 
-// filledExtra returns the extra arguments with the names of the cell filled in. Other names stay as they are, because
-// they may be meant for Image Customizer or a wrapper.
-func (c *cell) filledExtra() []render.Arg {
+// expandExtraArgs returns the arguments after `--` with the `${name}`s of the cell expanded. Unknown names are left as
+// they are, because they may be meant for Image Customizer or a wrapper.
+func (c *callBuilder) expandExtraArgs() []render.Arg {
 	args := slices.Clone(c.options.Extra)
 	for i, arg := range args {
 		if !template.Is(arg.Value) {
 			continue
 		}
 		names := c.Cell.OutputNames(c.Output)
-		args[i].Value = template.FillKnown(arg.Value, func(name string) (string, bool) {
-			value, faults := names.Fill(yamltree.NewString(template.Of(name), yamltree.DoubleQuoted, arg.Span), "")
+		args[i].Value = template.ExpandKnown(arg.Value, func(name string) (string, bool) {
+			value, faults := names.Fill(yamltree.NewString(template.Ref(name), yamltree.DoubleQuoted, arg.Span), "")
 			return value.Value, len(faults) == 0
 		})
 		if args[i].Value != arg.Value && strings.ContainsFunc(args[i].Value, breaksLine) {
-			c.refuse(ic.CodeArgument, diag.Label{Span: arg.Span},
+			c.reportUnbuildable(ic.CodeArgument, diag.Label{Span: arg.Span},
 				"with its names filled in, the argument has a line break or another control character",
 				"write the value of the param on one line")
 		}
@@ -57,37 +58,39 @@ func (c *cell) filledExtra() []render.Arg {
 	return args
 }
 
-// given returns the last flag with a name among the extra arguments of the call, or nil.
-func (c *cell) given(name string) *flag {
-	for i, f := range slices.Backward(c.flags) {
+// findExtraFlag returns the last flag called name in c.extraFlags, or nil.
+func (c *callBuilder) findExtraFlag(name string) *extraFlag {
+	for i, f := range slices.Backward(c.extraFlags) {
 		if f.name == name {
-			return &c.flags[i]
+			return &c.extraFlags[i]
 		}
 	}
 	return nil
 }
 
-// isForOthers reports whether an extra flag is not for this call. All images of the workspace count, because each job
-// of a pipeline gets the same flags.
-func (c *cell) isForOthers(f flag) bool {
-	some := func(test func(*ic.Operation) bool) bool {
+// isForOtherCalls reports whether this call should drop f: f sets the base image although a selected parent provides
+// it, or f is meant for an image with another operation. It considers all images of the workspace, not only the
+// selected ones, because each job of a pipeline gets the same flags.
+func (c *callBuilder) isForOtherCalls(f extraFlag) bool {
+	anyOtherOp := func(test func(*ic.Operation) bool) bool {
 		return slices.ContainsFunc(c.w.Images, func(img *render.Image) bool {
 			return img.Operation != c.op.Name && test(ic.OperationNamed(img.Operation))
 		})
 	}
 	switch {
-	case f.isBase() && c.parent != nil && c.selected[c.parent.Output.Slug]:
+	case f.setsBaseImage() && c.parent != nil && c.selected[c.parent.Output.Slug]:
 		return true
-	case c.op.Lacks(f.name):
-		return some(func(op *ic.Operation) bool { return op.Takes(f.name) })
+	case c.op.Rejects(f.name):
+		return anyOtherOp(func(op *ic.Operation) bool { return op.Accepts(f.name) })
 	}
 	preview := c.previewFor(f.name)
-	return preview != "" && c.chain.lacks(preview) &&
-		some(func(op *ic.Operation) bool { return slices.Contains(op.Required, f.name) })
+	return preview != "" && c.chain.lacksPreview(preview) &&
+		anyOtherOp(func(op *ic.Operation) bool { return slices.Contains(op.Required, f.name) })
 }
 
-// checkExtra returns the errors about extra arguments that would make all calls read or write the same.
-func (p *Planner) checkExtra() []diag.Diagnostic {
+// checkReservedFlags returns an error for each flag after `--` that tailor must set for each cell: the config, the
+// format and the output. Such a flag would give all calls the same value.
+func (p *Planner) checkReservedFlags() []diag.Diagnostic {
 	const images = "name the directory of the images with `--images-dir`"
 	helps := map[string]string{
 		ic.FlagConfig: "name the directory of the configs with `--output-dir`",
@@ -97,7 +100,7 @@ func (p *Planner) checkExtra() []diag.Diagnostic {
 	var out []diag.Diagnostic
 	for _, f := range p.extra {
 		if help := helps[f.name]; help != "" {
-			out = append(out, problem(ic.CodeArgument, f.at, "tailor writes `"+f.name+"` for each cell", help))
+			out = append(out, newError(ic.CodeArgument, f.at, "tailor writes `"+f.name+"` for each cell", help))
 		}
 	}
 	return out

@@ -13,66 +13,69 @@ import (
 	"tailor/render/bundle"
 )
 
-// generated is a file or directory that may be made after `tailor render`.
-type generated struct {
-	path string
-	glob string // for the names in the directory, or "" for all
-	copy string // where the config reads it in the output directory, or "" if Image Customizer reads the original
+// generatedInput is a file or directory that a call reads, and that may be created after `tailor render`.
+type generatedInput struct {
+	path     string
+	glob     string // selects names in the directory; "" selects all
+	copyPath string // where the config reads it in the output directory, or "" if Image Customizer reads the original
 	// isImage is true for the image of another cell, which this one packs.
 	isImage bool
 }
 
-// has reports whether a file is a part of it.
-func (g generated) has(name string) bool {
+// contains reports whether name is g.path or lies below it, and matches g.glob if there is one.
+func (g generatedInput) contains(name string) bool {
 	rel, err := filepath.Rel(g.path, name)
 	first, _, _ := strings.Cut(rel, "/")
 	matches, _ := path.Match(g.glob, first)
-	return err == nil && first != ".." && (g.glob == "" || matches && first[0] != '.') // as a shell matches
+	// as in a shell, a glob skips hidden files
+	return err == nil && first != ".." && (g.glob == "" || matches && first[0] != '.')
 }
 
-// matches returns what is there now of the original or the copy, whichever at names.
-func (g generated) matches(at string) (names []string) {
-	if g.glob == "" && exists(at) {
-		return []string{at}
+// existingPaths returns the entries of root that match g.glob or, without a glob, root itself if it exists. root is
+// g.path or g.copyPath.
+func (g generatedInput) existingPaths(root string) (names []string) {
+	if g.glob == "" && exists(root) {
+		return []string{root}
 	}
-	entries, _ := os.ReadDir(at) // it may be missing
+	entries, _ := os.ReadDir(root) // it may be missing
 	for _, e := range entries {
-		if g.has(filepath.Join(g.path, e.Name())) {
-			names = append(names, filepath.Join(at, e.Name()))
+		if g.contains(filepath.Join(g.path, e.Name())) {
+			names = append(names, filepath.Join(root, e.Name()))
 		}
 	}
 	return names
 }
 
-// addGenerated adds a path that a later step makes. A directory must be added before the files in it.
-func (c *cell) addGenerated(name string, u bundle.Untracked) {
-	f, g := &c.call.files, generated{path: name, glob: u.Glob}
+// addGenerated records name as an input that a later step creates. A directory must be added before the files in it.
+func (c *callBuilder) addGenerated(name string, u bundle.Untracked) {
+	f, g := &c.call.files, generatedInput{path: name, glob: u.Glob}
 	if u.Copied {
-		g.copy = argPath(c.options.Configs, u.Path)
+		g.copyPath = argPath(c.options.Configs, u.Path)
 	}
 	if f.optional == nil {
 		f.optional = map[string]bool{}
 	}
 	// With a glob, the directory may be that of the whole image, which no rule makes.
-	isAround := u.Glob != "" && relpath.IsWithin(c.fromHere(c.Cell.Image.Dir), name)
-	if _, seen := f.optional[name]; !seen && !isAround {
-		f.made, f.optional[name] = append(f.made, name), u.Optional
+	containsImageDir := u.Glob != "" && relpath.IsWithin(c.relToWorkDir(c.Cell.Image.Dir), name)
+	if _, seen := f.optional[name]; !seen && !containsImageDir {
+		f.prerequisites, f.optional[name] = append(f.prerequisites, name), u.Optional
 	}
-	covers := func(other generated) bool {
+	covers := func(other generatedInput) bool {
 		isSame := other.path == name && other.glob == g.glob
-		return (isSame || other.has(name)) && (other.copy != "" || g.copy == "")
+		return (isSame || other.contains(name)) && (other.copyPath != "" || g.copyPath == "")
 	}
 	if !slices.ContainsFunc(f.generated, covers) {
 		f.generated = append(f.generated, g)
 	}
 }
 
-// addPacked brings an image to where the config looks for it. tailor puts no file outside of the output directory.
-func (c *cell) addPacked(image string, parent bundle.Parent) {
+// addPackedImage arranges for image, the output of parent, to be copied to the path where the config reads it. If that
+// path is outside of the output directory, where tailor writes nothing, it warns instead.
+func (c *callBuilder) addPackedImage(image string, parent bundle.Parent) {
 	switch to := argPath(relpath.Resolve(c.options.Configs, parent.Packed)); {
 	case samePath(image, to):
 	case fs.ValidPath(parent.Packed):
-		c.call.generated = append(c.call.generated, generated{path: image, copy: to, isImage: true})
+		c.call.generated = append(c.call.generated, generatedInput{path: image, copyPath: to, isImage: true})
 	default:
 		c.warn(render.CodeParentLeftOut, parent.At, "the call reads `"+to+"`, but the image is built as `"+image+"`",
 			"write a relative path that stays in the workspace")

@@ -15,93 +15,95 @@ import (
 
 const signingKey = "signing"
 
-// ignored are the keys of images and fragments that would change the image, and that no call carries out.
-var ignored = []struct{ key, help string }{
+// unsupportedKeys are the keys of images and fragments that would change the image, but that no call implements.
+var unsupportedKeys = []struct{ key, help string }{
 	{signingKey, "the image will not be signed: sign it in a step of your own"},
 	{"injectFiles", "run `" + ic.Program + " inject-files` in a step of your own"},
 	{"toolsDir", "prepare the directory yourself, and end the command with `-- " + ic.FlagToolsDir + " DIR`"},
 	{"toolchain", "name that version of Image Customizer with `--ic`"},
 }
 
-// ignore reports a setting that the call leaves out.
-func (c *cell) ignore(at diag.Label, message, help string) {
+// warnIgnored warns of a setting that has no effect on the call. It does nothing for [Check].
+func (c *callBuilder) warnIgnored(at diag.Label, message, help string) {
 	if !c.checkOnly {
 		c.warn(ic.CodeIgnored, at, message, help)
 	}
 }
 
-// ignoredOptions reports the options of the output that have no flag.
-func (c *cell) ignoredOptions() {
+// checkOutputOptions warns of each key in the entry of `outputs` that has no flag in Image Customizer.
+func (c *callBuilder) checkOutputOptions() {
 	options := c.Cell.Options(c.Output)
 	for _, key := range options.Keys() {
-		if n := set(options, key); n != nil && key != "format" && key != compressionKey {
-			c.ignore(place(n), "tailor does not carry out `"+key+"` of an output",
+		if n := getNonNull(options, key); n != nil && key != "format" && key != compressionKey {
+			c.warnIgnored(labelOf(n), "tailor does not carry out `"+key+"` of an output",
 				diag.Suggest(key, []string{compressionKey}, "remove it, or do that in a step of your own"))
 		}
 	}
 }
 
-// ignoredOutputPath reports an `output.image.path` that the call does not write.
-func (c *cell) ignoredOutputPath() {
+// checkOutputPath warns if `output.image.path` in the config is not where the call writes the image.
+func (c *callBuilder) checkOutputPath() {
 	n := c.chain.get(ic.FieldOutputFile)
 	if n == nil || n.Value == "" || c.Output.ImageName != "" && path.Base(n.Value) == c.Output.ImageFile() {
 		return
 	}
 	named := relpath.Resolve(filepath.Join(c.options.Configs, c.Cell.Image.Dir), n.Value)
-	if samePath(named, c.imageOf(c.Output)) {
+	if samePath(named, c.imagePath(c.Output)) {
 		return
 	}
 	name := strings.TrimSuffix(path.Base(strings.Trim(n.Span.Text(), `"'`)), ic.Extension(c.Output.Format))
-	c.ignore(place(n),
+	c.warnIgnored(labelOf(n),
 		"the image is written to the directory `"+c.options.Images+"`, not to `"+string(ic.FieldOutputFile)+"`",
 		"write `imageName: \""+name+"\"` in image.yaml to give it this name, or remove this `path`")
 }
 
-// checkSigning refuses a cell that is meant to be signed, see RefuseUnsigned. The last layer with `signing` decides.
-func (c *cell) checkSigning() {
+// checkSigning rejects a cell that enables `signing`, if RefuseUnsigned is set. The last layer with `signing` decides.
+func (c *callBuilder) checkSigning() {
 	if !c.RefuseUnsigned {
 		return
 	}
 	for _, l := range slices.Backward(c.Cell.Layers) {
 		document := l.Node(c.Cell.Image)
-		if set(document, signingKey) == nil {
+		if getNonNull(document, signingKey) == nil {
 			continue
 		}
-		if at, isOn := settingIn(document, signingKey); isOn {
-			c.refuse(ic.CodeIgnored, at, "tailor cannot sign images, so this one would be unsigned",
+		if at, isOn := findEnabledKey(document, signingKey); isOn {
+			c.reportUnbuildable(ic.CodeIgnored, at, "tailor cannot sign images, so this one would be unsigned",
 				"remove `signing`, and sign the image in a step of your own; `tailor commands` prints rules for make")
 		}
 		return
 	}
 }
 
-// ignoredSettings returns a warning for each ignored key in a layer of a selected cell.
-func (p *Planner) ignoredSettings() []diag.Diagnostic {
+// checkUnsupportedKeys returns a warning for each of unsupportedKeys that a layer of a selected cell sets.
+func (p *Planner) checkUnsupportedKeys() []diag.Diagnostic {
 	var out []diag.Diagnostic
 	seen := map[*render.Layer]bool{}
 	for _, c := range p.plan.Cells {
 		for _, l := range c.Layers {
 			if !seen[l] {
-				seen[l], out = true, append(out, p.ignoredKeys(l.Node(c.Image))...)
+				seen[l], out = true, append(out, p.unsupportedKeysIn(l.Node(c.Image))...)
 			}
 		}
 	}
 	return out
 }
 
-func (p *Planner) ignoredKeys(document *yamltree.Node) []diag.Diagnostic {
+// unsupportedKeysIn returns the warnings for one layer. With RefuseUnsigned, it leaves `signing` to checkSigning.
+func (p *Planner) unsupportedKeysIn(document *yamltree.Node) []diag.Diagnostic {
 	var out []diag.Diagnostic
-	for _, setting := range ignored {
-		if at, isOn := settingIn(document, setting.key); isOn && (setting.key != signingKey || !p.RefuseUnsigned) {
-			out = append(out, warning(ic.CodeIgnored, at, "tailor does not carry out `"+setting.key+"`", setting.help))
+	for _, setting := range unsupportedKeys {
+		if at, isOn := findEnabledKey(document, setting.key); isOn && (setting.key != signingKey || !p.RefuseUnsigned) {
+			out = append(out, newWarning(ic.CodeIgnored, at, "tailor does not carry out `"+setting.key+"`", setting.help))
 		}
 	}
 	return out
 }
 
-// settingIn returns the place of a key in a document, and whether it has a value other than `false`.
-func settingIn(document *yamltree.Node, key string) (at diag.Label, isOn bool) {
-	if n := set(document, key); n == nil || strings.EqualFold(n.Value, "false") {
+// findEnabledKey reports whether document sets key to a value other than null or `false` and, if so, returns a label
+// for the key.
+func findEnabledKey(document *yamltree.Node, key string) (at diag.Label, isOn bool) {
+	if n := getNonNull(document, key); n == nil || strings.EqualFold(n.Value, "false") {
 		return at, false
 	}
 	return diag.Label{Span: document.Entries[document.Index(key)].Key.Span}, true

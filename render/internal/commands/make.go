@@ -43,32 +43,32 @@ tailor.optional = $(if $(wildcard $(tailor.file))$(filter $(tailor.file) $1,$(ta
 
 // printMake writes a file for GNU make, in which each slug is a phony target.
 func (l *List) printMake(w io.Writer) {
-	text := strings.NewReplacer("$", "$$", "#", "$(tailor.hash)").Replace
-	file := strings.NewReplacer("$", "$$", "#", `\#`, " ", `\ `, ":", `\:`).Replace
-	const next = " \\\n  "
+	escapeText := strings.NewReplacer("$", "$$", "#", "$(tailor.hash)").Replace
+	escapePath := strings.NewReplacer("$", "$$", "#", `\#`, " ", `\ `, ":", `\:`).Replace
+	const continuation = " \\\n  "
 	fmt.Fprintf(w, "%s\n\ndefine tailor_script\n%sendef\n%s", header, script, makeRecipe)
 	fmt.Fprintf(w, "\n.PHONY: %s %s\n%[1]s: %[2]s\n", allTarget, strings.Join(matrix.Arches, " "))
 	for _, arch := range matrix.Arches {
-		fmt.Fprintf(w, "%s:%s\n", arch, l.slugsOf(arch, next))
+		fmt.Fprintf(w, "%s:%s\n", arch, l.slugsOf(arch, continuation))
 	}
-	slugs, optional := map[string]string{}, map[string]bool{} // slugs is by image
+	slugs, optional := map[string]string{}, map[string]bool{} // slugs is keyed by the path of the image
 	for _, c := range l.Calls {
 		slugs[c.Output] = c.Slug
 		var needs []string
-		for _, name := range append([]string{c.base}, c.made...) {
+		for _, name := range append([]string{c.base}, c.prerequisites...) {
 			if slugs[name] != "" {
 				needs = append(needs, slugs[name])
-			} else if name != "" && makeCanName(name) {
-				if needs = append(needs, file(name)); name != c.base {
+			} else if name != "" && isValidMakeTarget(name) {
+				if needs = append(needs, escapePath(name)); name != c.base {
 					optional[name] = true
 				}
 			}
 		}
-		fmt.Fprintf(w, "\ntailor.%s = %s\n", c.Slug, text(strings.Join(l.argumentLines(c), next)))
-		rule := strings.TrimSpace(c.Slug + ": " + strings.Join(needs, next))
+		fmt.Fprintf(w, "\ntailor.%s = %s\n", c.Slug, escapeText(strings.Join(l.scriptArgLines(c), continuation)))
+		rule := strings.TrimSpace(c.Slug + ": " + strings.Join(needs, continuation))
 		fmt.Fprintf(w, ".PHONY: %s\n%s\n\t$(tailor.recipe)\n", c.Slug, rule)
-		if makeCanName(c.Output) && filepath.Clean(c.Output) != c.Slug {
-			fmt.Fprintf(w, "%s: %s ;\n", file(c.Output), c.Slug)
+		if isValidMakeTarget(c.Output) && filepath.Clean(c.Output) != c.Slug {
+			fmt.Fprintf(w, "%s: %s ;\n", escapePath(c.Output), c.Slug)
 		}
 	}
 	if len(optional) > 0 {
@@ -76,15 +76,15 @@ func (l *List) printMake(w io.Writer) {
 	}
 	for _, name := range slices.Sorted(maps.Keys(optional)) {
 		variables := ""
-		if exists(name) { // something has made it, so it probably has a rule
+		if exists(name) { // it has been generated before, so it probably has a rule
 			variables = "$$%"
 		}
-		fmt.Fprintf(w, "tailor.file := %s\n$(call tailor.optional,%s):\n", file(name), variables)
+		fmt.Fprintf(w, "tailor.file := %s\n$(call tailor.optional,%s):\n", escapePath(name), variables)
 	}
 }
 
-// makeCanName reports whether a path can stand in a rule. The recipe works with any path: rules name files only so that
-// those of the user can make a base or depend on an image.
-func makeCanName(name string) bool {
+// isValidMakeTarget reports whether the path name can be a target or prerequisite in a makefile. The recipe works with
+// any path: rules name files only so that the user's rules can create a base image or depend on an image.
+func isValidMakeTarget(name string) bool {
 	return !strings.ContainsAny(name, "%*?[;=|(\\\t\v\f") && !strings.HasSuffix(name, " ") && !strings.HasPrefix(name, "~")
 }

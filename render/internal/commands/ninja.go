@@ -15,8 +15,8 @@ import (
 	"tailor/render"
 )
 
-// ninjaRules takes the quoted lines of the script, and its path. A value cannot have a line break in ninja, so a rule
-// writes the script into a file.
+// ninjaRules is a format string that takes the quoted lines of the script and its path. A ninja value cannot contain a
+// line break, so a rule writes the script into a file.
 const ninjaRules = `
 tailor_bar = |
 rule tailor_script
@@ -36,58 +36,62 @@ rule tailor_image
 
 // printNinja writes a file for ninja.
 func (l *List) printNinja(w io.Writer) {
-	text := strings.NewReplacer("$", "$$").Replace
-	file := strings.NewReplacer("$", "$$", " ", "$ ", ":", "$:", "|", "${tailor_bar}").Replace
-	const next = " $\n    "
-	scriptFile := file(argPath(l.options.Images, doneDir, "."+scriptName))
+	escapeText := strings.NewReplacer("$", "$$").Replace
+	escapePath := strings.NewReplacer("$", "$$", " ", "$ ", ":", "$:", "|", "${tailor_bar}").Replace
+	const continuation = " $\n    "
+	scriptFile := escapePath(argPath(l.options.Images, doneDir, "."+scriptName))
 	fmt.Fprintln(w, header)
-	fmt.Fprintf(w, ninjaRules, strings.ReplaceAll(text(strings.TrimSpace(script)), "\n", "'"+next+"'"), scriptFile)
+	fmt.Fprintf(w, ninjaRules, strings.ReplaceAll(escapeText(strings.TrimSpace(script)), "\n", "'"+continuation+"'"), scriptFile)
 	fmt.Fprintf(w, "\nbuild %s: phony %s\n", allTarget, strings.Join(matrix.Arches, " "))
 	for _, arch := range matrix.Arches {
-		fmt.Fprintf(w, "build %s: phony%s\n", arch, l.slugsOf(arch, next))
+		fmt.Fprintf(w, "build %s: phony%s\n", arch, l.slugsOf(arch, continuation))
 	}
-	known, usersOutputs := stamps{}, ninjaOutputs("build.ninja", map[string]string{})
+	stampsByPath, usersOutputs := stampCache{}, ninjaOutputs("build.ninja", map[string]string{})
 	for _, c := range l.Calls {
-		known[c.Output] = "built"
+		stampsByPath[c.Output] = "built"
 		record := argPath(l.options.Images, doneDir, c.Slug)
-		fmt.Fprintf(w, "\nbuild %s | %s:%stailor_image %s", file(c.Output), file(record), next, scriptFile)
+		fmt.Fprintf(w, "\nbuild %s | %s:%stailor_image %s", escapePath(c.Output), escapePath(record), continuation, scriptFile)
 		for i, name := range c.ninjaInputs(usersOutputs) {
 			if i == 0 {
 				fmt.Fprint(w, " |")
 			}
-			fmt.Fprint(w, next, file(name))
+			fmt.Fprint(w, continuation, escapePath(name))
 		}
-		arguments := strings.ReplaceAll(text(strings.Join(l.argumentLines(c), "\n")), "\n", next)
-		stamp := known.of(c) + l.otherBuild(c, record)
+		arguments := strings.ReplaceAll(escapeText(strings.Join(l.scriptArgLines(c), "\n")), "\n", continuation)
+		stamp := stampsByPath.inputStamp(c) + l.externalBuildStamp(c, record)
 		fmt.Fprintf(w, "\n  slug = %s\n  stamp = %s\n  arguments = %s\n", c.Slug, stamp, arguments)
 		if filepath.Clean(c.Output) != c.Slug {
-			fmt.Fprintf(w, "build %s: phony %s\n", c.Slug, file(c.Output))
+			fmt.Fprintf(w, "build %s: phony %s\n", c.Slug, escapePath(c.Output))
 		}
 	}
 }
 
-// ninjaInputs returns the files that ninja must have before a call. ninja has no optional inputs: it refuses to start
-// if one is missing and has no rule. So a generated path that is missing now is replaced by the files in it, or in its
-// copy, for which the user has rules. Without such rules it is left out if the build can do without it.
+// ninjaInputs returns the files that ninja must have before it runs c. usersOutputs are the files that the user's ninja
+// rules create.
+//
+// ninja has no optional inputs: it refuses to start if an input is missing and has no rule. So a generated path that
+// does not exist yet is replaced by those usersOutputs that lie in it or in its copy. If there are none, the path is
+// omitted if it is optional or its copy exists.
 func (c Call) ninjaInputs(usersOutputs []string) []string {
-	inputs := slices.Concat([]string{c.base}, c.made)
+	inputs := slices.Concat([]string{c.base}, c.prerequisites)
 	inputs = slices.DeleteFunc(inputs, func(name string) bool { return name == "" || c.optional[name] && !exists(name) })
 	for _, g := range c.generated {
-		if g.isImage || len(g.matches(g.path)) > 0 {
+		if g.isImage || len(g.existingPaths(g.path)) > 0 {
 			continue
 		}
 		withRules := slices.DeleteFunc(slices.Clone(usersOutputs), func(name string) bool {
-			return !g.has(name) && (g.copy == "" || !generated{path: g.copy, glob: g.glob}.has(name))
+			return !g.contains(name) && (g.copyPath == "" || !generatedInput{path: g.copyPath, glob: g.glob}.contains(name))
 		})
-		if len(withRules) > 0 || g.copy != "" && exists(g.copy) {
+		if len(withRules) > 0 || g.copyPath != "" && exists(g.copyPath) {
 			inputs = append(slices.DeleteFunc(inputs, func(name string) bool { return name == g.path }), withRules...)
 		}
 	}
 	return inputs
 }
 
-// ninjaOutputs returns the outputs of the build statements in a ninja file and the files that it includes, except those
-// that tailor has printed. It adds their variables to a map, in which it also marks the files that it has read.
+// ninjaOutputs returns the outputs of the build statements in the ninja file name and the files that it includes,
+// skipping files that tailor has printed. It stores their variables in variables, and marks each file as read there
+// under the key "/" + name.
 func ninjaOutputs(name string, variables map[string]string) (outputs []string) {
 	text, _ := os.ReadFile(name) // the user's file may have another name
 	if strings.HasPrefix(string(text), header) || variables["/"+name] != "" {
@@ -116,9 +120,10 @@ func ninjaOutputs(name string, variables map[string]string) (outputs []string) {
 	return outputs
 }
 
-// otherBuild returns a stamp of the image of a call if something else than this call has written it last, else "".
-// ninja knows only of its own builds, and would keep an image that `tailor build` has made from other values.
-func (l *List) otherBuild(c Call, record string) string {
+// externalBuildStamp returns a stamp of the image of c if something other than c wrote it last, and otherwise "".
+// record is the path of its build record. ninja knows only of its own builds, and would keep an image that `tailor
+// build` has built from other values.
+func (l *List) externalBuildStamp(c Call, record string) string {
 	text, _ := os.ReadFile(record)
 	recorded, errRecord := os.Stat(record)
 	image, errImage := os.Stat(c.Output)
@@ -131,24 +136,24 @@ func (l *List) otherBuild(c Call, record string) string {
 	return "-" + stampOf(c.Output)
 }
 
-// stamps caches the results of stampOf by path.
-type stamps map[string]string
+// stampCache caches the results of stampOf by path.
+type stampCache map[string]string
 
-// of returns a hash of the sizes, times and modes of all inputs of a call that its digest does not cover.
-func (known stamps) of(c Call) string {
-	names := slices.Concat([]string{c.base, c.tools}, c.watched)
+// inputStamp returns a hash of the sizes, times and modes of all inputs of a call that its digest does not cover.
+func (cache stampCache) inputStamp(c Call) string {
+	names := slices.Concat([]string{c.base, c.toolsDir}, c.watched)
 	for _, g := range c.generated {
 		if !g.isImage {
-			names = slices.Concat(names, g.matches(g.path), g.matches(g.copy))
+			names = slices.Concat(names, g.existingPaths(g.path), g.existingPaths(g.copyPath))
 		}
 	}
 	for i, name := range names {
-		if known[name] == "" {
-			known[name] = stampOf(name)
+		if cache[name] == "" {
+			cache[name] = stampOf(name)
 		}
-		names[i] = known[name]
+		names[i] = cache[name]
 	}
-	return shortSum(strings.Join(names, " "))
+	return shortHash(strings.Join(names, " "))
 }
 
 // stampOf returns a hash of the sizes, times and modes of a file, or of the files in a directory.
@@ -157,7 +162,7 @@ func stampOf(name string) string {
 		return "none"
 	}
 	var all strings.Builder
-	// It returns no error.
+	// The callback never fails, so neither does WalkDir.
 	_ = filepath.WalkDir(render.WithoutLinks(name), func(name string, _ fs.DirEntry, _ error) error {
 		if ic.IsRepoData(filepath.Base(name)) {
 			return fs.SkipDir
@@ -167,5 +172,5 @@ func stampOf(name string) string {
 		}
 		return nil
 	})
-	return shortSum(all.String())
+	return shortHash(all.String())
 }

@@ -10,29 +10,31 @@ import (
 	"tailor/render/bundle"
 )
 
-// checkParents warns of parents that cannot serve, or that no call builds.
+// checkParents warns of each parent of c that has the wrong format or architecture for a base image, or that is not
+// selected, so that no call builds it.
 func (p *Planner) checkParents(c *bundle.Config, report *diag.Report) {
 	for _, parent := range c.Parents {
 		slug, format := parent.Output.Slug, parent.Output.Format
-		if parent.IsBase && !slices.Contains(ic.Bases, format) {
-			report.AddIn(c.Output.Slug, warning(ic.CodeFormat, parent.At, "an image in the format `"+format+"` cannot be a base",
-				"give `"+parent.Cell.Image.Name+"` an output in "+diag.Either(ic.Bases)+", and name that slug"))
+		if parent.IsBase && !slices.Contains(ic.InputFormats, format) {
+			report.AddIn(c.Output.Slug, newWarning(ic.CodeFormat, parent.At, "an image in the format `"+format+"` cannot be a base",
+				"give `"+parent.Cell.Image.Name+"` an output in "+diag.Either(ic.InputFormats)+", and name that slug"))
 		}
 		if parent.Cell.Arch != c.Cell.Arch && parent.IsBase {
-			report.AddIn(c.Output.Slug, warning(ic.CodeArgument, parent.At,
+			report.AddIn(c.Output.Slug, newWarning(ic.CodeArgument, parent.At,
 				"the base is for `"+parent.Cell.Arch+"`, the cell for `"+c.Cell.Arch+"`", "write `base: { cell: "+slug+" }`"))
 		}
-		isReplaced := parent.IsBase && slices.ContainsFunc(p.extra, flag.isBase)
+		isReplaced := parent.IsBase && slices.ContainsFunc(p.extra, extraFlag.setsBaseImage)
 		if !p.checkOnly && !p.selected[slug] && !isReplaced {
-			report.AddIn(c.Output.Slug, warning(render.CodeParentLeftOut, parent.At,
-				"the selection lacks `"+slug+"`, so `"+p.imageOf(parent.Output)+"` must be there and up to date",
+			report.AddIn(c.Output.Slug, newWarning(render.CodeParentLeftOut, parent.At,
+				"the selection lacks `"+slug+"`, so `"+p.imagePath(parent.Output)+"` must be there and up to date",
 				"select it too, for `tailor render` and `tailor commands`"))
 		}
 	}
 }
 
-// parentsFirst sorts drafts so that an image comes before those that are made from it.
-func (p *Planner) parentsFirst(drafts []*draft, report *diag.Report) []*draft {
+// sortParentsFirst sorts drafts topologically, so that an image comes before those that are built from it, and reports
+// cycles.
+func (p *Planner) sortParentsFirst(drafts []*draft, report *diag.Report) []*draft {
 	byName := make(map[string]*draft, len(drafts))
 	for _, d := range drafts {
 		byName[filepath.Base(d.call.Output)] = d
@@ -43,13 +45,13 @@ func (p *Planner) parentsFirst(drafts []*draft, report *diag.Report) []*draft {
 	visit = func(d *draft) {
 		if isDone, seen := done[d]; seen || d == nil {
 			if seen && !isDone {
-				report.AddIn(d.call.Slug, problem(ic.CodeArgument, d.baseAt, "`"+d.call.Output+"` would be made from itself",
+				report.AddIn(d.call.Slug, newError(ic.CodeArgument, d.baseAt, "`"+d.call.Output+"` would be made from itself",
 					"name another base, or another directory with `--images-dir`"))
 			}
 			return
 		}
 		done[d] = false
-		d.adopt(byName[filepath.Base(d.call.base)], report)
+		d.addImplicitParent(byName[filepath.Base(d.call.base)], report)
 		for _, slug := range d.call.Parents {
 			visit(p.drafts[slug])
 		}
@@ -61,16 +63,18 @@ func (p *Planner) parentsFirst(drafts []*draft, report *diag.Report) []*draft {
 	return sorted
 }
 
-// adopt takes a call for the parent if it writes the base only because of this `--images-dir`. No other command has
-// that flag, so the graph cannot know it. maker may be nil.
-func (d *draft) adopt(maker *draft, report *diag.Report) {
-	if maker == nil || slices.Contains(d.call.Parents, maker.call.Slug) || !samePath(maker.call.Output, d.call.base) {
+// addImplicitParent makes producer a parent of d, with a warning, if its output is the base image file of d only
+// because of this `--images-dir`. Other commands do not have that flag, so the graph of parents lacks this edge.
+// producer may be nil.
+func (d *draft) addImplicitParent(producer *draft, report *diag.Report) {
+	if producer == nil || slices.Contains(d.call.Parents, producer.call.Slug) || !samePath(producer.call.Output, d.call.base) {
 		return
 	}
-	d.call.base, d.call.Parents = maker.call.Output, append(d.call.Parents, maker.call.Slug) // make compares names
-	if maker != d {
-		report.AddIn(d.call.Slug, warning(render.CodeParentLeftOut, d.baseAt,
-			"`tailor affected` and the jobs for CI do not know that this is the image of `"+maker.call.Slug+"`",
-			"write `base: { cell: "+maker.call.Slug+" }`"))
+	// make matches paths by their text
+	d.call.base, d.call.Parents = producer.call.Output, append(d.call.Parents, producer.call.Slug)
+	if producer != d {
+		report.AddIn(d.call.Slug, newWarning(render.CodeParentLeftOut, d.baseAt,
+			"`tailor affected` and the jobs for CI do not know that this is the image of `"+producer.call.Slug+"`",
+			"write `base: { cell: "+producer.call.Slug+" }`"))
 	}
 }

@@ -18,36 +18,41 @@ import (
 	"tailor/render/bundle"
 )
 
-// fromRoot turns a path from the root of the workspace into one from the current directory. n names it.
-func (c *cell) fromRoot(name string, n *yamltree.Node) string {
+// checkedArgPath is relToWorkDir, but also rejects a path with control characters. n is the value that names the path.
+// For [Check], it returns name unchanged.
+func (c *callBuilder) checkedArgPath(name string, n *yamltree.Node) string {
 	if c.checkOnly {
 		return name
 	}
 	if strings.ContainsFunc(name, breaksLine) {
-		c.refuse(ic.CodeArgument, place(n), "the path has a line break or another control character",
+		c.reportUnbuildable(ic.CodeArgument, labelOf(n), "the path has a line break or another control character",
 			"write it on one line, without `|` or `>`")
 	}
-	return c.fromHere(name)
+	return c.relToWorkDir(name)
 }
 
-// breaksLine reports whether a character cannot be in a line of a makefile.
+// breaksLine reports whether r cannot appear in a line of a makefile, which is true of all control characters except
+// tab.
 func breaksLine(r rune) bool { return unicode.IsControl(r) && r != '\t' }
 
-// imageOf returns the path of the image of an output.
-func (p *Planner) imageOf(o render.Output) string {
+// imagePath returns the path to which the image for o is written.
+func (p *Planner) imagePath(o render.Output) string {
 	return argPath(p.options.Images, o.ImageFile())
 }
 
-func (p *Planner) fromHere(name string) string {
+// relToWorkDir converts name from relative to the workspace root to relative to the current directory. An absolute path
+// is returned unchanged.
+func (p *Planner) relToWorkDir(name string) string {
 	if filepath.IsAbs(name) {
 		return name
 	}
 	name = filepath.Join(p.root, name)
-	rel, _ := filepath.Rel(p.here, name)
+	rel, _ := filepath.Rel(p.workDir, name)
 	return argPath(cmp.Or(rel, name))
 }
 
-// argPath joins a path that no program takes for a flag.
+// argPath joins parts into a path, and prefixes it with `./` if it starts with a dash, so that no program reads it as a
+// flag.
 func argPath(parts ...string) string {
 	name := filepath.Join(parts...)
 	if strings.HasPrefix(name, "-") {
@@ -61,22 +66,24 @@ func exists(name string) bool {
 	return err == nil
 }
 
+// samePath reports whether a and b are the same path once symlinks are resolved.
 func samePath(a, b string) bool { return a == b || render.WithoutLinks(a) == render.WithoutLinks(b) }
 
-// isRegular reports whether a path from the root of the workspace is a regular file.
+// isRegular reports whether name, relative to the workspace root, is a regular file. It caches the result.
 func (p *Planner) isRegular(name string) bool {
-	regular, known := p.regular.Load(name)
+	regular, known := p.regularCache.Load(name)
 	if !known {
 		info, err := view.Stat(p.w.View(), relpath.Resolve(p.root, name))
 		regular = err == nil && info.Mode().IsRegular()
-		p.regular.Store(name, regular)
+		p.regularCache.Store(name, regular)
 	}
 	return regular == true
 }
 
-// checkDirectories refuses an image that is a directory, if its `imageName` names a directory of the user: one with
-// inputs, or one beside which the cell was never built. Each build removes the earlier image first.
-func (p *Planner) checkDirectories(drafts []*draft, b *bundle.Bundle, report *diag.Report) {
+// checkDirectoryOutputs rejects an output that is a directory, if its `imageName` names an existing directory of the
+// user: one that contains inputs, or one for which there is no trace of an earlier build. The build would delete it,
+// because it removes the previous image first.
+func (p *Planner) checkDirectoryOutputs(drafts []*draft, b *bundle.Bundle, report *diag.Report) {
 	images := p.options.Images
 	for _, d := range drafts {
 		n := p.w.ImageOf(d.call.Slug).ImageName()
@@ -84,12 +91,12 @@ func (p *Planner) checkDirectories(drafts []*draft, b *bundle.Bundle, report *di
 			continue
 		}
 		dir := render.WithoutLinks(d.call.Output)
-		inputs := slices.Concat(relpath.Below(p.root, p.w.Sources()), relpath.Below(b.Dir, b.Files), []string{
+		inputs := slices.Concat(relpath.JoinAll(p.root, p.w.Sources()), relpath.JoinAll(b.Dir, b.Files), []string{
 			render.WithoutLinks(p.options.Configs), render.WithoutLinks(cmp.Or(d.call.base, p.root)),
 		})
 		wasBuilt := exists(argPath(images, doneDir, d.call.Slug)) || exists(argPath(images, buildDir, d.call.Slug))
 		if !wasBuilt || slices.ContainsFunc(inputs, func(name string) bool { return relpath.IsWithin(name, dir) }) {
-			report.AddIn(d.call.Slug, problem(ic.CodeArgument, place(n),
+			report.AddIn(d.call.Slug, newError(ic.CodeArgument, labelOf(n),
 				"the image would replace the directory `"+d.call.Output+"`, which tailor did not build",
 				"choose another `imageName` or `--images-dir`, or move the directory away"))
 		}

@@ -34,7 +34,7 @@ func (l *List) Print(w io.Writer) error {
 	return b.Flush()
 }
 
-// slugsOf returns the slugs of an architecture, each after a separator.
+// slugsOf returns the slugs of the calls for arch as one string, with separator before each.
 func (l *List) slugsOf(arch, separator string) string {
 	var out strings.Builder
 	for _, c := range l.Calls {

@@ -16,19 +16,20 @@ import (
 	"tailor/render"
 )
 
-// Where a program runs Image Customizer, if its text names no architecture. See check_arch in the script.
+// The results of runnerOf for a command that names no architecture: where it runs Image Customizer. See check_arch in
+// the script.
 const (
 	onHost        = "host"
 	inContainer   = "container"
 	unknownRunner = "unknown"
 )
 
-// machines has the name that uname gives to each architecture.
-var machines = map[string]string{"amd64": "x86_64", "arm64": "aarch64"}
+// unameMachines maps each architecture to the name that `uname -m` prints for it.
+var unameMachines = map[string]string{"amd64": "x86_64", "arm64": "aarch64"}
 
 // ArchIn returns the architecture that a value of TAILOR_IC_ARCH names, such as `aarch64` or `linux/arm64`, or "".
 func ArchIn(text string) string {
-	for arch, machine := range machines {
+	for arch, machine := range unameMachines {
 		if text == machine || strings.Contains(text, arch) {
 			return arch
 		}
@@ -36,11 +37,12 @@ func ArchIn(text string) string {
 	return ""
 }
 
-// runnerOf returns the architecture as which a program runs Image Customizer, or else where it runs it. A wrapper, a
-// remote machine and a variable can give any architecture.
+// runnerOf returns the architecture as which the shell command program runs Image Customizer, if the command names one.
+// Otherwise it returns onHost, inContainer or unknownRunner. A wrapper, a remote machine and a variable are unknown,
+// because they can give any architecture.
 func runnerOf(program string) string {
 	for _, arch := range matrix.Arches {
-		if strings.Contains(program, "linux/"+arch) || strings.Contains(program, "qemu-"+machines[arch]) {
+		if strings.Contains(program, "linux/"+arch) || strings.Contains(program, "qemu-"+unameMachines[arch]) {
 			return arch
 		}
 	}
@@ -61,10 +63,10 @@ func runnerOf(program string) string {
 	return unknownRunner
 }
 
-// checkRunner warns of a registry base for another architecture than this machine's, if the script will not be able to
-// tell as which one Image Customizer runs.
-func (c *cell) checkRunner() {
-	isForeign := c.call.fetchesOwnArch && c.Cell.Arch != runtime.GOARCH
+// checkRunner warns if the cell pulls its base image from a registry, is for another architecture than this machine's,
+// and the script cannot determine as which architecture Image Customizer runs.
+func (c *callBuilder) checkRunner() {
+	isForeign := c.call.pullsHostArch && c.Cell.Arch != runtime.GOARCH
 	if isForeign && c.options.Arch == "" && runnerOf(c.options.Program) == unknownRunner {
 		c.warn(render.CodeBaseArch, c.baseAt,
 			"the registry gives the base for `"+c.Cell.Arch+"` only if Image Customizer runs as that architecture",
@@ -72,27 +74,27 @@ func (c *cell) checkRunner() {
 	}
 }
 
-// toolchain returns the default entry of `toolchains` in tailor.yaml, or nil if that names no container.
-func toolchain(w *render.Workspace) *yamltree.Node {
-	name := set(w.Toolchains(), "default")
+// defaultToolchain returns the default entry of `toolchains` in tailor.yaml, or nil if that names no container.
+func defaultToolchain(w *render.Workspace) *yamltree.Node {
+	name := getNonNull(w.Toolchains(), "default")
 	for _, entry := range w.Toolchains().Get("entries").List() {
-		isDefault := name == nil || set(entry, "name") != nil && entry.Get("name").Value == name.Value
-		if isDefault && set(entry, "container") != nil {
+		isDefault := name == nil || getNonNull(entry, "name") != nil && entry.Get("name").Value == name.Value
+		if isDefault && getNonNull(entry, "container") != nil {
 			return entry
 		}
 	}
 	return nil
 }
 
-// ContainerHelp returns a line for a shell that makes tailor run Image Customizer in a container. That is the one of
-// `toolchains` in tailor.yaml, if there is one.
+// ContainerHelp returns an `export` line for a shell that makes tailor run Image Customizer in a container. It uses the
+// container of `toolchains` in tailor.yaml, if there is one.
 func ContainerHelp(w *render.Workspace) string {
 	mounts, image := `-v "$PWD:/ws:z" -w /ws`, ic.Container
 	if root := render.WithoutLinks(w.Dir()); !relpath.IsWithin(root, render.WithoutLinks(".")) {
 		mounts = "-v " + shell.Quote(root+":"+root+":z") + ` -w "$(pwd -P)"`
 	}
-	if entry := toolchain(w); entry != nil {
-		tag := cmp.Or(set(entry, "tag"), set(entry, "version"), &yamltree.Node{Value: "latest"})
+	if entry := defaultToolchain(w); entry != nil {
+		tag := cmp.Or(getNonNull(entry, "tag"), getNonNull(entry, "version"), &yamltree.Node{Value: "latest"})
 		image = entry.Get("container").Value + ":" + tag.Value
 		mounts = "-v /dev:/dev " + mounts // versions up to 1.4 need it
 	}
@@ -101,11 +103,11 @@ func ContainerHelp(w *render.Workspace) string {
 
 // checkToolchain warns that the container of `toolchains` is not used, unless the user has named a program.
 func (p *Planner) checkToolchain() []diag.Diagnostic {
-	entry := toolchain(p.w)
+	entry := defaultToolchain(p.w)
 	if entry == nil || p.hasProgram {
 		return nil
 	}
-	return []diag.Diagnostic{warning(ic.CodeIgnored, place(entry.Get("container")),
+	return []diag.Diagnostic{newWarning(ic.CodeIgnored, labelOf(entry.Get("container")),
 		"tailor ignores `toolchains`, and calls the `"+ic.Program+"` that is installed",
 		"to use this container, run\n"+ContainerHelp(p.w))}
 }

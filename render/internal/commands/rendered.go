@@ -11,22 +11,22 @@ import (
 	"tailor/render/bundle"
 )
 
-// markVersioned passes isVersioned on to parents, whose content gets into their children. A conversion has no config
-// that could be checked.
-func markVersioned(calls []Call) {
-	isNeeded := map[string]bool{}
+// propagateVersioned sets isVersioned on the ancestors of each versioned call, because their content ends up in its
+// image. It clears the field for conversions, which have no config to check. calls must be sorted with parents first.
+func propagateVersioned(calls []Call) {
+	hasVersionedChild := map[string]bool{}
 	for i, c := range slices.Backward(calls) {
-		is := c.isVersioned || isNeeded[c.Slug]
+		versioned := c.isVersioned || hasVersionedChild[c.Slug]
 		for _, slug := range c.Parents {
-			isNeeded[slug] = isNeeded[slug] || is
+			hasVersionedChild[slug] = hasVersionedChild[slug] || versioned
 		}
-		calls[i].isVersioned = is && c.Args[0] != ic.Convert
+		calls[i].isVersioned = versioned && c.Args[0] != ic.Convert
 	}
 }
 
-// checkRendered refuses versioned calls whose configs were rendered from other values. It is for the format `json`: the
-// other formats check this when they run.
-func (l *List) checkRendered(report *diag.Report) {
+// checkRenderedDigests rejects each versioned call whose digest differs from the one in the manifest, because its
+// config was rendered from other values. Only the format `json` needs it: the other formats check this when they run.
+func (l *List) checkRenderedDigests(report *diag.Report) {
 	name := filepath.Join(l.options.Configs, bundle.ManifestName)
 	text, err := os.ReadFile(name)
 	if err != nil { // nothing is rendered yet

@@ -29,19 +29,19 @@ const (
 
 // ShellArgs returns the arguments with which `sh` runs the script for a call of the list.
 func ShellArgs(l *List, c Call, mode string) []string {
-	return append([]string{"-c", script, scriptName, mode}, slices.Concat(l.arguments(c)...)...)
+	return append([]string{"-c", script, scriptName, mode}, slices.Concat(l.scriptArgs(c)...)...)
 }
 
 // cacheLifetime is how long the script trusts that a base is in the cache.
 const cacheLifetime = 60 * time.Minute
 
-// Locks returns the names of the locks that the script would hold for the whole of a call that starts at a time.
+// Locks returns the names of the locks that the script would hold for the whole of c, if c started at now.
 func Locks(l *List, c Call, now time.Time) (names []string) {
 	if c.lock != "" {
 		names = append(names, c.lock)
 	}
 	if c.cache != "" {
-		mark, err := os.Stat(argPath(l.options.Images, doneDir, ".fetched-"+c.download))
+		mark, err := os.Stat(argPath(l.options.Images, doneDir, ".fetched-"+c.downloadID))
 		if err != nil || now.Sub(mark.ModTime()) > cacheLifetime || !exists(c.cache) {
 			names = append(names, cacheDir)
 		}
@@ -49,9 +49,9 @@ func Locks(l *List, c Call, now time.Time) (names []string) {
 	return names
 }
 
-// arguments returns the arguments of the script after its mode, in groups that belong together. The last group is the
-// program with its arguments.
-func (l *List) arguments(c Call) [][]string {
+// scriptArgs returns the arguments of the script after its mode, in groups such as an option and its values. The last
+// group is `--`, the program and its arguments.
+func (l *List) scriptArgs(c Call) [][]string {
 	groups := [][]string{{c.Slug, c.Output}, {c.Digest}}
 	add := func(option string, values ...string) {
 		if values[0] != "" {
@@ -68,40 +68,40 @@ func (l *List) arguments(c Call) [][]string {
 	for _, name := range c.watched {
 		add("--watch", name)
 	}
-	add("--tools", c.tools)
+	add("--tools", c.toolsDir)
 	for _, g := range c.generated {
 		switch {
 		case g.isImage:
-			add("--pack", g.path, g.copy)
-		case g.copy == "":
+			add("--pack", g.path, g.copyPath)
+		case g.copyPath == "":
 			add("--generated", g.path)
 		case g.glob == "":
-			add("--copy", g.path, g.copy)
+			add("--copy", g.path, g.copyPath)
 		default:
-			add("--copy-glob", g.path, g.copy, g.glob)
+			add("--copy-glob", g.path, g.copyPath, g.glob)
 		}
 	}
-	if c.fetchesOwnArch {
+	if c.pullsHostArch {
 		add("--arch", c.Arch, runnerOf(l.options.Program))
 	}
-	add("--cache", c.cache, c.download)
+	add("--cache", c.cache, c.downloadID)
 	add("--lock", c.lock)
-	for _, dir := range l.filledByRoot(c) {
+	for _, dir := range l.rootOwnedDirs(c) {
 		add("--own", dir)
 	}
 	return append(groups, append([]string{"--", l.options.Program}, c.Args...))
 }
 
-// callHash returns a hash of the parts of a call that its digest does not decide: the program and the user's flags.
+// callHash returns a hash of the parts of c that its digest does not cover: the program and the user's flags.
 func (l *List) callHash(c Call) string {
-	return shortSum(l.options.Program + "\n" + shell.Join(c.extra))
+	return shortHash(l.options.Program + "\n" + shell.Join(c.extra))
 }
 
-// argumentLines returns the arguments of the script as lines for a shell. A line breaks only between two groups, or
+// scriptArgLines returns the arguments of the script as lines for a shell. A line breaks only between two groups, or
 // before a flag of Image Customizer.
-func (l *List) argumentLines(c Call) (lines []string) {
+func (l *List) scriptArgLines(c Call) (lines []string) {
 	var pieces []string
-	groups := l.arguments(c)
+	groups := l.scriptArgs(c)
 	for i, group := range groups {
 		for j, word := range group {
 			if j == 0 || i == len(groups)-1 && strings.HasPrefix(word, "--") {
@@ -122,9 +122,9 @@ func (l *List) argumentLines(c Call) (lines []string) {
 	return lines
 }
 
-// filledByRoot returns the directories that a call with sudo fills. It leaves out the build directory, in which a
-// failed build may have left mounts.
-func (l *List) filledByRoot(c Call) (dirs []string) {
+// rootOwnedDirs returns the directories in which c leaves files that belong to root, or nil if the program does not
+// start with sudo. It omits the build directory, in which a failed build may have left mounts.
+func (l *List) rootOwnedDirs(c Call) (dirs []string) {
 	if path.Base(strings.Fields(l.options.Program)[0]) != "sudo" {
 		return nil
 	}

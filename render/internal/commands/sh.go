@@ -8,13 +8,14 @@ import (
 	"tailor/internal/shell"
 )
 
-// printShell writes the plain calls, for a shell that builds every image. Before them it defines those functions of the
-// script that they need. The calls get no input: that would be the rest of a script that comes from a pipe.
+// printShell writes a shell script that builds every image unconditionally. It starts with the functions of
+// build-image.sh that the calls need. Each call reads from /dev/null, because it would otherwise consume the rest of a
+// script that is piped into the shell.
 func (l *List) printShell(w io.Writer) {
 	fmt.Fprintln(w, "set -e")
 	var functions []string
 	for _, c := range l.Calls {
-		for _, step := range l.steps(c) {
+		for _, step := range l.setupSteps(c) {
 			if !slices.Contains(functions, step[0]) {
 				functions = append(functions, step[0])
 				fmt.Fprintln(w, scriptFunction(step[0]))
@@ -25,14 +26,14 @@ func (l *List) printShell(w io.Writer) {
 		fmt.Fprintln(w, "mkdir -p", shell.Quote(argPath(l.options.Images, buildDir)))
 	}
 	for _, c := range l.Calls {
-		for _, step := range l.steps(c) {
+		for _, step := range l.setupSteps(c) {
 			fmt.Fprintln(w, shell.Join(step), "|| exit")
 		}
-		if c.isDir { // Image Customizer would keep the files of an earlier build. A directory of root can only be renamed.
+		if c.isDir { // Image Customizer would keep the files of an earlier build. One that root owns can only be renamed.
 			fmt.Fprintf(w, "rm -rf %s 2>/dev/null || mv %[1]s %[1]s.old.$$\n", shell.Quote(c.Output))
 		}
 		call := l.options.Program + " " + shell.Join(c.Args) + " </dev/null"
-		if dirs := l.filledByRoot(c); dirs != nil {
+		if dirs := l.rootOwnedDirs(c); dirs != nil {
 			chown := `sudo -n chown -hR "$(id -u):$(id -g)" ` + shell.Join(dirs) + " 2>/dev/null || :"
 			call += " || { t_status=$?; " + chown + "; exit $t_status; }\n" + chown
 		}
@@ -40,19 +41,20 @@ func (l *List) printShell(w io.Writer) {
 	}
 }
 
-// steps returns what must be done before a call: functions of the script, each with its arguments.
-func (l *List) steps(c Call) (steps [][]string) {
+// setupSteps returns the commands that must run before c. Each is the name of a function of the script, followed by its
+// arguments.
+func (l *List) setupSteps(c Call) (steps [][]string) {
 	configs := argPath(l.options.Configs)
 	if c.isVersioned {
 		steps = append(steps, []string{"check_digest", c.Slug, c.Digest, configs, "required"})
 	}
-	if c.fetchesOwnArch {
+	if c.pullsHostArch {
 		steps = append(steps, []string{"check_arch", c.Slug, c.Arch, runnerOf(l.options.Program)})
 	}
 	for _, g := range c.generated {
-		step := []string{"copy_files", argPath(l.options.Images), configs, "keep-newer", g.path, g.copy}
+		step := []string{"copy_files", argPath(l.options.Images), configs, "keep-newer", g.path, g.copyPath}
 		switch {
-		case g.copy == "":
+		case g.copyPath == "":
 			continue
 		case g.isImage:
 			step[3] = "overwrite"

@@ -53,7 +53,7 @@ func (s *Comparison) sortWords(ctx context.Context, c Range, takesFiles bool) wo
 	})
 	s.Selection.Names = out.withSlugs(s.Selection.Names, w)
 	if len(out.unknown) > 0 && repo != nil {
-		out.refs, _ = repo.Names(ctx)
+		out.refs, _ = repo.RefNames(ctx)
 	}
 	return out
 }
@@ -85,7 +85,7 @@ func (w *words) selects(ctx context.Context, word render.Arg, ws *render.Workspa
 	switch {
 	case !isPath && isRevision(ctx, repo, name):
 		w.sides = append(w.sides, word)
-	case w.takesFiles && (isThere || repo != nil && repo.Had(ctx, path.Join(repo.Prefix, file))):
+	case w.takesFiles && (isThere || repo != nil && repo.InHistory(ctx, path.Join(repo.Prefix, file))):
 		w.files, w.fileWords = append(w.files, file), append(w.fileWords, word)
 	case mayBeCell(ws, name, isName):
 		return true
@@ -111,7 +111,7 @@ func isRevision(ctx context.Context, repo *revision.Repository, name string) boo
 	if repo == nil {
 		return false
 	}
-	_, err := repo.Commit(ctx, name)
+	_, err := repo.Resolve(ctx, name)
 	return err == nil
 }
 

@@ -74,7 +74,7 @@ func (d *Side) load(ctx context.Context, now *checkout) error {
 	case d.tree == nil:
 		return d.render(ctx, nil, nil)
 	}
-	files := d.tree.In(nil, nil)
+	files := d.tree.AsCheckout(nil, nil)
 	if now != nil {
 		files, d.tree.KeepLineEnds = load.CheckedOut(now.w, now.tree, d.tree), true
 	}

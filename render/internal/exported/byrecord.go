@@ -8,42 +8,44 @@ import (
 	"tailor/render/output"
 )
 
-// byRecord judges a config by the record, and reports whether that is enough.
-func (r *Review) byRecord(f *Finding) bool {
-	last := r.record.current(f.Path, f.Recorded)
+// judgeByRecord sets the state of f from the record. It returns false if the git history must be consulted too.
+func (r *Review) judgeByRecord(f *Finding) bool {
+	last := r.record.validEntry(f.Path, f.Recorded)
 	if last == nil {
-		return f.Config == nil && f.Recorded == "" && r.purpose != ForCheck && r.record.isCurrent() // the last export has seen it
+		// the last export saw this file, and it was not tailor's then
+		return f.Config == nil && f.Recorded == "" && r.purpose != ForCheck && r.record.isCurrent()
 	}
-	switch doubt := r.history.unfinished(f); {
+	switch doubt := r.history.operationDoubt(f); {
 	case last.Absorbed && len(r.history.heads()) == 1:
-		f.absorbed = last
+		f.absorbEntry = last
 		return false
 	case f.Config == nil:
-		f.doubt = doubt
+		f.removalDoubt = doubt
 	case bytes.Equal(last.Text, f.Text) && doubt == "":
 		f.State = output.SourcesChanged
 	default:
-		r.merge(f, since(parse(last.Text), doubt))
+		r.mergeThreeWay(f, pastSince(parse(last.Text), doubt))
 	}
 	return true
 }
 
-// since is the past of two sides that both had one tree, with a doubt about later changes of the sources.
-func since(old *yamltree.Node, doubt string) threeway.Past {
-	return func(part threeway.Part) threeway.Agreement {
+// pastSince is like [threeway.Since], but attaches doubt to every later change of the sources.
+func pastSince(old *yamltree.Node, doubt string) threeway.History {
+	return func(part threeway.Locator) threeway.Agreement {
 		return threeway.Agreement{Value: part(old), Known: true, Doubt: doubt}
 	}
 }
 
-// pastOf returns the history of a config. The record of an absorb comes first, unless the sources have gone back to
-// what HEAD has, as after `git restore`: then a committed edit is as unabsorbed as it is in a clone.
-func (r *Review) pastOf(f *Finding) threeway.Past {
-	committed := r.history.past(f)
-	if f.absorbed == nil {
+// pastOf returns the lookup of the last agreement between the file of f and its sources. The record of an absorb takes
+// precedence over the commits, unless the sources are back at their state in HEAD, as after `git restore`: then a
+// committed edit is unabsorbed, as it would be in a fresh clone.
+func (r *Review) pastOf(f *Finding) threeway.History {
+	committed := r.history.committedPast(f)
+	if f.absorbEntry == nil {
 		return committed
 	}
-	recorded, head := since(parse(f.absorbed.Text), r.history.unfinished(f)), r.history.at(r.history.heads()[0], f.Path)
-	return func(part threeway.Part) threeway.Agreement {
+	recorded, head := pastSince(parse(f.absorbEntry.Text), r.history.operationDoubt(f)), r.history.versionAt(r.history.heads()[0], f.Path)
+	return func(part threeway.Locator) threeway.Agreement {
 		old, config := recorded(part), part(f.doc.Root)
 		if head.sources != nil && yamltree.Equal(old.Value, config) && yamltree.Equal(part(head.config()), config) &&
 			yamltree.Equal(part(head.sources), part(f.sources)) {

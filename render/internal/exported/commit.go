@@ -18,57 +18,62 @@ import (
 	"tailor/render/internal/load"
 )
 
-// at returns a followed config in a commit.
-func (h *history) at(commit, name string) *version {
+// versionAt returns the version of the config name in commit, and loads the commit if necessary. name must be one of
+// the followed configs.
+func (h *history) versionAt(commit, name string) *version {
 	if h.versions[name][commit] == nil {
-		h.read(commit)
+		h.loadCommit(commit)
 	}
 	return h.versions[name][commit]
 }
 
-// rendered returns what the sources of a followed config give in a commit, or nil.
-func (h *history) rendered(commit, name string) *yamltree.Node { return h.at(commit, name).sources }
+// renderedAt returns the tree that the sources in commit render for the followed config name, or nil.
+func (h *history) renderedAt(commit, name string) *yamltree.Node {
+	return h.versionAt(commit, name).sources
+}
 
-// read reads the followed configs and their sources in a commit.
-func (h *history) read(commit string) {
+// loadCommit caches the version in commit of every followed config: its text, and what its sources render.
+func (h *history) loadCommit(commit string) {
 	versions, images := map[string]*version{}, map[string]bool{}
 	for _, f := range h.followed {
-		v := &version{commit: commit, text: h.file(commit, filepath.Join(h.dir, f.Path))}
+		v := &version{commit: commit, text: h.readFile(commit, filepath.Join(h.dir, f.Path))}
 		v.config = sync.OnceValue(func() *yamltree.Node { return parse(v.text) })
-		if last := h.versions[f.Path][h.oldest[f.Path]]; last != nil && bytes.Equal(last.text, v.text) {
+		if last := h.versions[f.Path][h.lastLoaded[f.Path]]; last != nil && bytes.Equal(last.text, v.text) {
 			v.text, v.config = last.text, last.config
 		} else if h.versions[f.Path] == nil {
 			h.versions[f.Path] = map[string]*version{}
 		}
-		if h.versions[f.Path][commit], h.oldest[f.Path] = v, commit; v.text != nil || f.Text == nil {
+		if h.versions[f.Path][commit], h.lastLoaded[f.Path] = v, commit; v.text != nil || f.Text == nil {
 			versions[f.Path], images[f.Image] = v, true
 		}
 	}
 	if len(versions) > 0 {
-		h.readSources(h.file(commit, filepath.Join(h.root, h.w.Marker())), slices.Sorted(maps.Keys(images)), versions)
+		h.readSources(h.readFile(commit, filepath.Join(h.root, h.w.Marker())), slices.Sorted(maps.Keys(images)), versions)
 	}
 }
 
-// readSources gives some versions, by their paths, the sources of the open commit. It first tries a workspace of their
-// images alone: see BenchmarkAbsorb.
+// readSources renders the open commit into versions, which are keyed by path, and marks them as broken if that fails.
+// marker is the text of the commit's tailor.yaml, or nil. As a fast path, it first tries a workspace that has only
+// images: see BenchmarkAbsorb.
 func (h *history) readSources(marker []byte, images []string, versions map[string]*version) {
 	if marker == nil {
 		return
 	}
 	lacks := func(v *version) bool { return v.sources == nil }
-	if few := h.narrowed(marker, images); few != nil && h.render(few, versions) &&
+	if restricted := h.restrictMembers(marker, images); restricted != nil && h.renderVersions(restricted, versions) &&
 		!slices.ContainsFunc(slices.Collect(maps.Values(versions)), lacks) {
 		return
 	}
-	if !h.render(marker, versions) {
+	if !h.renderVersions(marker, versions) {
 		for _, v := range versions {
 			v.sources, v.broken = nil, true
 		}
 	}
 }
 
-// narrowed returns a tailor.yaml whose only members are some images, or nil.
-func (h *history) narrowed(marker []byte, images []string) []byte {
+// restrictMembers returns marker, the text of a tailor.yaml, with images as its only members and without its `export`
+// section. It returns nil if marker is not YAML, or if one of images is unknown or defined in that file itself.
+func (h *history) restrictMembers(marker []byte, images []string) []byte {
 	root, dirs := parse(marker), make([]*yamltree.Node, len(images))
 	for i, name := range images {
 		img := h.w.Image(name)
@@ -81,10 +86,11 @@ func (h *history) narrowed(marker []byte, images []string) []byte {
 	return yamltree.Append(nil, yamledit.With(root, yamledit.Keys("export"), nil))
 }
 
-// render is readSources with one text of tailor.yaml. It returns false after an error.
-func (h *history) render(marker []byte, versions map[string]*version) bool {
+// renderVersions renders the open commit, with marker as the text of its tailor.yaml, and stores the results in
+// versions. It returns false if the workspace has errors or git fails.
+func (h *history) renderVersions(marker []byte, versions map[string]*version) bool {
 	place := render.Place{Dir: h.root, Marker: h.w.Marker(), Standalone: h.w.Marker() == layout.Image}
-	o := render.OpenOptions{Edited: map[string][]byte{place.Marker: marker}, View: load.CheckedOut(h.w, h.now, h.tree)}
+	o := render.OpenOptions{Edited: map[string][]byte{place.Marker: marker}, View: load.CheckedOut(h.w, h.workTree, h.tree)}
 	w, err := render.OpenContext(h.ctx, place, o, nil)
 	if err != nil {
 		return false
@@ -97,7 +103,7 @@ func (h *history) render(marker []byte, versions map[string]*version) bool {
 			configs[c.Image] = map[string]bool{}
 		}
 		for _, out := range c.Outputs {
-			name := pathIn(h.options, render.Rendering{Cell: c, Output: out})
+			name := exportPath(h.options, render.Rendering{Cell: c, Output: out})
 			bySlug[out.Slug], configs[c.Image][name] = versions[name], true
 		}
 	}
@@ -110,20 +116,21 @@ func (h *history) render(marker []byte, versions map[string]*version) bool {
 	return !w.Report().HasErrors() && h.tree.Err() == nil
 }
 
-// pathIn returns the path of a config in the directory of an export.
-func pathIn(o bundle.Options, c render.Rendering) string {
+// exportPath returns the path of the config c relative to the export directory.
+func exportPath(o bundle.Options, c render.Rendering) string {
 	if o.Flat {
 		return path.Base(c.Path())
 	}
 	return c.Path()
 }
 
-// file returns the content of a file in a commit, or nil. name is absolute, without links.
-func (h *history) file(commit, name string) []byte {
-	if h.of != commit {
+// readFile returns the content of the file name in commit, or nil. It leaves that commit open as h.tree. name is
+// absolute, without symbolic links.
+func (h *history) readFile(commit, name string) []byte {
+	if h.treeCommit != commit {
 		h.close()
 		h.tree, _ = h.repo.Open(h.ctx, commit)
-		h.of = commit
+		h.treeCommit = commit
 	}
 	if h.tree == nil || !h.tree.Covers(name) {
 		return nil
@@ -137,10 +144,10 @@ func (h *history) file(commit, name string) []byte {
 	return text
 }
 
-// committed returns the content of a file in HEAD, or nil.
-func (h *history) committed(file string) []byte {
+// readAtHead returns the content of a file in HEAD, or nil.
+func (h *history) readAtHead(file string) []byte {
 	if heads := h.heads(); len(heads) > 0 {
-		return h.file(heads[0], render.WithoutLinks(file))
+		return h.readFile(heads[0], render.WithoutLinks(file))
 	}
 	return nil
 }

@@ -21,46 +21,48 @@ func (r *Review) planExport(cases []*output.Case, force bool) {
 	for _, k := range cases {
 		switch f := r.findings[k.Path]; {
 		case k.Config == nil:
-			r.prune(f, keep, force)
+			r.prepareDeletion(f, keep, force)
 		case k.Text == nil:
 			missing = append(missing, k.Path)
 		case k.State == output.Unrecorded && !force:
-			f.Objection = r.question(r.groupOf(f), output.CodeForeign)
+			f.Objection = r.conflictFault(r.groupOf(f), output.CodeForeign)
 		case keep && (k.State == output.FileEdited || k.State == output.BothChanged):
-			f.Objection = r.unabsorbed(f)
+			f.Objection = r.unabsorbedFault(f)
 		default:
-			r.replace(f)
+			r.chooseNextText(f)
 			if !force {
-				f.Objection = r.overruled(f)
+				f.Objection = r.overwriteWarning(f)
 			}
 		}
 	}
 	r.followRenames(cases, missing)
 	if keep {
 		for _, f := range r.deletedByCommit(missing) {
-			f.Objection = r.deletion(f)
+			f.Objection = r.deletedConfigFault(f)
 		}
 	}
 }
 
-// deletedByCommit returns those of some missing configs that a commit has deleted.
+// deletedByCommit returns the findings for those paths in missing that a commit has deleted and that git does not
+// ignore.
 func (r *Review) deletedByCommit(missing []string) (deleted []*Finding) {
 	r.JudgeMissing(missing)
 	for _, name := range missing {
-		if f := r.findings[name]; f.Last != nil && r.history.committed(filepath.Join(r.dir, name)) == nil &&
-			!r.history.now.Ignores(filepath.Join(r.history.dir, name)) {
+		if f := r.findings[name]; f.Last != nil && r.history.readAtHead(filepath.Join(r.dir, name)) == nil &&
+			!r.history.workTree.Ignores(filepath.Join(r.history.dir, name)) {
 			deleted = append(deleted, f)
 		}
 	}
 	return deleted
 }
 
-// replace decides which text a config gets.
-func (r *Review) replace(f *Finding) {
+// chooseNextText decides how an export overwrites the existing config of f. It sets f.Next, which preserves the layout
+// and comments of a config that a person has edited, and sets f.Copy if the file needs a backup.
+func (r *Review) chooseNextText(f *Finding) {
 	file, header := filepath.Join(r.dir, f.Path), headerOf(f.Config.Text)
-	last := r.record.current(f.Path, f.Recorded)
-	switch isTailors := f.Printed && (f.State == output.InSync || f.State == output.SourcesChanged); {
-	case isTailors && !r.w.Settings.KeepEdits && (last == nil || !last.Absorbed):
+	last := r.record.validEntry(f.Path, f.Recorded)
+	switch isGenerated := f.Printed && (f.State == output.InSync || f.State == output.SourcesChanged); {
+	case isGenerated && !r.w.Settings.KeepEdits && (last == nil || !last.Absorbed):
 		f.Copy = false
 		return
 	case f.Printed:
@@ -70,20 +72,21 @@ func (r *Review) replace(f *Finding) {
 		}
 		return
 	default:
-		f.Next = withHeader(r.Updated(f), header)
+		f.Next = withHeader(r.UpdatedText(f), header)
 	}
-	isOwn := f.Printed && last != nil && !last.Absorbed
-	f.Copy, f.announced = f.State == output.Unrecorded || !isOwn && r.Loses(file, bundle.WithoutHeader(f.Text), f.Next),
+	isFromLastExport := f.Printed && last != nil && !last.Absorbed
+	f.Copy, f.inRemarks = f.State == output.Unrecorded || !isFromLastExport && r.LosesUncommitted(file, bundle.WithoutHeader(f.Text), f.Next),
 		true
 }
 
-// Updated returns the text of a config with the data of its sources. If the file is broken, as by a merge, that of HEAD
-// gives the layout.
-func (r *Review) Updated(f *Finding) []byte {
-	isWhole := r.read(f)
+// UpdatedText returns the text of the file of f, edited to have exactly the data of its sources. If the file is not a
+// YAML map, as after a merge conflict, its version in HEAD supplies the layout. Without a usable layout, the result is
+// the rendered text.
+func (r *Review) UpdatedText(f *Finding) []byte {
+	isValid := r.load(f)
 	doc := f.doc
-	if !isWhole {
-		doc, _ = yamledit.Open("", r.history.committed(filepath.Join(r.dir, f.Path)))
+	if !isValid {
+		doc, _ = yamledit.Open("", r.history.readAtHead(filepath.Join(r.dir, f.Path)))
 	}
 	if !slices.ContainsFunc(f.sources.Keys(), func(key string) bool { return doc.Root.Get(key) != nil }) &&
 		f.State != output.SourcesChanged || doc.Root == nil {
@@ -92,9 +95,10 @@ func (r *Review) Updated(f *Finding) []byte {
 	return r.rewrite(f, doc, f.sources)
 }
 
-// Merged returns the text of a config with the changes that only its sources have made.
-func (r *Review) Merged(f *Finding) []byte {
-	if len(threeway.By(f.Differences, threeway.Sources)) == 0 {
+// MergedText returns the text of the file of f with the changes that only its sources have made. The edits of the file
+// are preserved.
+func (r *Review) MergedText(f *Finding) []byte {
+	if len(threeway.FilterByAuthor(f.Differences, threeway.Sources)) == 0 {
 		return f.Text
 	}
 	return r.rewrite(f, f.doc, f.merged)
@@ -112,25 +116,26 @@ func (r *Review) planRecord(cases []*output.Case) {
 	for _, k := range cases {
 		f := r.newFinding(k)
 		if text := r.merged[k.Path]; text != nil && bytes.Equal(k.Text, r.chosen[k.Path].Text) {
-			k.State, k.Next, k.Copy = output.SourcesChanged, text, r.Loses(filepath.Join(r.dir, k.Path), k.Text, text)
-			f.announced = true
+			k.State, k.Next, k.Copy = output.SourcesChanged, text, r.LosesUncommitted(filepath.Join(r.dir, k.Path), k.Text, text)
+			f.inRemarks = true
 		}
 	}
 }
 
-// Remarks returns a line for each value that changes in people's configs, and for each copy that no warning names.
+// Remarks returns the lines to print after an export or absorb: one for each value that changes in configs that people
+// maintain and, unless dryRun is set, one for each backup that no warning mentions.
 func (r *Review) Remarks(dryRun bool) []string {
 	var changes, copies []string
 	files := map[string][]string{}
 	for _, name := range slices.Sorted(maps.Keys(r.findings)) {
 		f, file := r.findings[name], diag.Clean(filepath.Join(r.dir, name))
-		if !f.announced {
+		if !f.inRemarks {
 			continue
 		}
 		if f.Copy && !dryRun && f.State != output.FileEdited && f.State != output.BothChanged {
-			copies = append(copies, CopyRemark(r.dir, file, f.Text))
+			copies = append(copies, BackupRemark(r.dir, file, f.Text))
 		}
-		for _, change := range Changes(f.Text, f.Next) {
+		for _, change := range DescribeChanges(f.Text, f.Next) {
 			if files[change] == nil {
 				changes = append(changes, change)
 			}
@@ -139,13 +144,14 @@ func (r *Review) Remarks(dryRun bool) []string {
 	}
 	rows := make([][]string, len(changes))
 	for i, change := range changes {
-		rows[i] = []string{change, "in " + diag.First(3, files[change])}
+		rows[i] = []string{change, "in " + diag.JoinFirst(3, files[change])}
 	}
 	return append(diag.Columns(rows, "   "), copies...)
 }
 
-// Changes returns a line for each value in which two texts of a config differ.
-func Changes(before, after []byte) []string {
+// DescribeChanges returns a line for each value that differs between before and after, two texts of a config. It
+// returns nil if after is nil or before is not a YAML map.
+func DescribeChanges(before, after []byte) []string {
 	old := parse(before)
 	if after == nil || old == nil || old.Kind != yamltree.Map {
 		return nil
@@ -158,7 +164,7 @@ func Changes(before, after []byte) []string {
 	return out
 }
 
-// CopyRemark names the copy of a file.
-func CopyRemark(dir, file string, content []byte) string {
+// BackupRemark returns the message that says where below dir the previous content of file is backed up.
+func BackupRemark(dir, file string, content []byte) string {
 	return diag.Clean("the earlier " + file + " is kept as " + output.CopyPath(dir, file, content))
 }

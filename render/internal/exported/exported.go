@@ -1,17 +1,18 @@
-// Package exported looks after configs that are committed, and that people edit: it finds out who changed what, and
-// which text a config gets.
+// Package exported handles configs that are committed and that people edit. It determines whether a config or its
+// sources changed, and computes the next text of the config.
 //
 // For each value in which a config and its sources differ, the side wins that has changed since the two last agreed
-// (package threeway). Three witnesses know of that, and the first one with an answer counts:
+// (package threeway). That last agreement is looked up in three places, and the first answer is used:
 //
 //  1. The record of the last export, absorb or import in this checkout, until HEAD moves (record.go).
 //  2. The commits (history.go).
 //  3. The manifest, which has one hash for the whole config (package output).
 //
-// The sources win only after a plain change (parting.go). Otherwise the user is asked (questions.go).
+// The sources win only if their change is unlikely to be an accident (parting.go). Otherwise the user is asked
+// (questions.go).
 //
-// The witnesses can all be wrong, for none sees what happens between a command and a commit. So nothing rests on them
-// that cannot be undone: see [Review.Loses].
+// All three can be wrong, because none sees what happens between a command and a commit. So no irreversible step relies
+// on them: see [Review.LosesUncommitted].
 package exported
 
 import (
@@ -28,16 +29,17 @@ import (
 	"tailor/render/output"
 )
 
-// Review judges the configs in the directory of an export. Close it after use.
+// Review determines, for the configs in the directory of an export, whether the file or its sources changed. Close it
+// after use.
 type Review struct {
-	w        *render.Workspace
-	dir      string
-	record   *record
-	history  *history
-	findings map[string]*Finding
-	groups   map[string][]*Finding              // those with the same question, once one is asked
-	comments map[*source.File]yamledit.Comments // of sources
-	purpose  Purpose
+	w            *render.Workspace
+	dir          string // the export directory
+	record       *record
+	history      *history
+	findings     map[string]*Finding                // by path in dir
+	groups       map[string][]*Finding              // findings that raise the same question; filled by groupOf
+	commentCache map[*source.File]yamledit.Comments // the parsed comments of each source file
+	purpose      Purpose
 	// merged has the new texts of absorbed configs, and chosen the findings from which they were made. Both are by path.
 	merged map[string][]byte
 	chosen map[string]*Finding
@@ -48,23 +50,24 @@ type Review struct {
 	Skipped func(slug string) bool
 }
 
-// Finding is what a review knows about a config that is not as its sources print it.
+// Finding is what a review knows about a config whose file differs from the text that its sources render.
 type Finding struct {
 	*output.Case
 
-	// Differences are nil where it takes no closer look to know that only the sources changed.
+	// Differences are the values in which the file and its sources differ. They are nil if a shortcut has shown that
+	// only the sources changed.
 	Differences []threeway.Difference
 	// Last is the text with which a missing config was last committed, or nil.
 	Last []byte
 
-	doc       *yamledit.Document
-	faults    []diag.Diagnostic // of its YAML
-	sources   *yamltree.Node
-	merged    *yamltree.Node
-	absorbed  *entry // the record of an absorb since HEAD moved, or nil
-	announced bool   // the changes of its values are printed
-	doubt     string // for a config without a cell: when the cell was removed, if that may be an accident
-	isCutOff  bool   // a shallow clone ends before the history answers
+	doc             *yamledit.Document // the parsed file, once it is loaded
+	faults          []diag.Diagnostic  // the YAML errors of the file
+	sources         *yamltree.Node     // the config that the sources render
+	merged          *yamltree.Node     // the file with the changes that only the sources made
+	absorbEntry     *entry             // its record entry, if it was absorbed since HEAD last moved
+	inRemarks       bool               // [Review.Remarks] lists its changed values and its backup
+	removalDoubt    string             // when the cell of an orphan was removed, if that may be an accident
+	historyTooShort bool               // a shallow clone lacks the commits that would decide
 }
 
 // Purpose says what a [Review] does with its verdicts.
@@ -81,8 +84,8 @@ const (
 // New returns the review of the export that o describes.
 func New(ctx context.Context, w *render.Workspace, o bundle.Options, purpose Purpose) *Review {
 	return &Review{
-		w: w, purpose: purpose, dir: o.OutputDir, record: recordOf(o.OutputDir), history: newHistory(ctx, w, o),
-		comments: map[*source.File]yamledit.Comments{},
+		w: w, purpose: purpose, dir: o.OutputDir, record: openRecord(o.OutputDir), history: newHistory(ctx, w, o),
+		commentCache: map[*source.File]yamledit.Comments{},
 	}
 }
 
@@ -105,19 +108,19 @@ func (r *Review) Compare(ctx context.Context, want output.Want) (*output.Changes
 	return inspection.Changes(ctx)
 }
 
-// Close ends git.
+// Close stops the git processes of the review and deletes their temporary files.
 func (r *Review) Close() { r.history.close() }
 
-// Of returns the finding about a path in the directory, or nil.
-func (r *Review) Of(name string) *Finding { return r.findings[name] }
+// FindingFor returns the finding for name, a path in the export directory, or nil.
+func (r *Review) FindingFor(name string) *Finding { return r.findings[name] }
 
 // IsSkipped reports whether a config that seems to have no cell is that of a skipped one.
 func (r *Review) IsSkipped(d output.Drift) bool {
 	return d.State == output.NoCell && r.Skipped != nil && r.Skipped(r.w.Slug(filepath.Join(r.dir, d.Path)))
 }
 
-// read parses a config and renders its sources, once. It returns false if the file is no map.
-func (r *Review) read(f *Finding) bool {
+// load sets f.doc and f.sources on its first call for f. It reports whether the file is a YAML map.
+func (r *Review) load(f *Finding) bool {
 	if f.doc == nil {
 		f.doc, f.faults = yamledit.Open(r.history.fromRoot(f.Path), f.Text)
 		f.sources = r.treeOf(f.Config.Rendering)
@@ -125,7 +128,8 @@ func (r *Review) read(f *Finding) bool {
 	return f.doc.Root != nil && f.doc.Root.Kind == yamltree.Map
 }
 
-// treeOf returns a config with the places of its sources. A bundle does not keep it.
+// treeOf returns the tree of the config c, whose nodes have their positions in the sources. A bundle does not keep the
+// tree, so it is merged again if necessary.
 func (r *Review) treeOf(c render.Rendering) *yamltree.Node {
 	if c.Config == nil {
 		c, _, _ = c.Trial(c.Cell.Layers, r.w.Params())
@@ -133,15 +137,17 @@ func (r *Review) treeOf(c render.Rendering) *yamltree.Node {
 	return c.Config
 }
 
-// Loses reports whether a file would lose a line that HEAD does not have. file is a path of the operating system.
-func (r *Review) Loses(file string, before, after []byte) bool {
+// LosesUncommitted reports whether changing file from before to after would drop a line that its version in HEAD does
+// not have. file is a path of the operating system.
+func (r *Review) LosesUncommitted(file string, before, after []byte) bool {
 	lost := linesOf(before).minus(linesOf(after))
-	return len(lost) > 0 && len(linesOf(before).minus(linesOf(r.history.committed(file))).common(lost)) > 0
+	return len(lost) > 0 && len(linesOf(before).minus(linesOf(r.history.readAtHead(file))).intersect(lost)) > 0
 }
 
 // InGit reports whether the configs are in a checkout of git.
 func (r *Review) InGit() bool { return r.record.stamp != outsideGit }
 
+// parse returns the YAML tree of text, or nil if it has none.
 func parse(text []byte) *yamltree.Node {
 	root, _ := yamltree.Parse(source.New("", text))
 	return root

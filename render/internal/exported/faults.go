@@ -19,80 +19,86 @@ import (
 // The codes of this package; docs/errors.md has an example of each.
 const (
 	CodeBothChanged diag.Code = "T0670" // a value that changed in a config and in its sources
-	CodeNotAbsorbed diag.Code = "T0864" // an edit at which `export.edits: keep` stops
+	CodeNotAbsorbed diag.Code = "T0864" // an unabsorbed edit that stops an export under `export.edits: keep`
 )
 
-// mostShown is the number of values that a message shows.
-const mostShown = 5
+// maxShown is the number of values that a message shows.
+const maxShown = 5
 
-// command returns a command line of tailor for this directory.
-func (r *Review) command(words ...string) string {
+// commandLine returns the shell command `tailor WORDS` for a help text, with the flags that select this workspace and
+// export directory.
+func (r *Review) commandLine(words ...string) string {
 	if r.history.options.Flat && r.dir != load.FromRoot(r.w, r.w.Settings.ExportDir) {
 		words = append(words, "-o", r.dir)
 	}
 	return "tailor " + shell.Join(append(words, r.Flags...))
 }
 
-// Forced returns the command line that decides some configs, and no others, for one side.
-func (r *Review) Forced(command string, files ...string) string {
-	return r.command(append([]string{command, "--force"}, files...)...)
+// ForceCommand returns the shell command `tailor COMMAND --force FILES`, which resolves files, and no other configs, in
+// favor of the config (absorb) or of the sources (export).
+func (r *Review) ForceCommand(command string, files ...string) string {
+	return r.commandLine(append([]string{command, "--force"}, files...)...)
 }
 
-// removal returns the command line that deletes a config. `tailor export` cannot select a file that has no cell.
-func removal(file string) string { return shell.Join([]string{"rm", file}) }
+// removeCommand returns the command line that deletes a config. `tailor export` cannot select a file that has no cell.
+func removeCommand(file string) string { return shell.Join([]string{"rm", file}) }
 
-// unreadable returns the syntax error of a config, which takes the place of an error with some code, or nil.
-func (r *Review) unreadable(f *Finding, code diag.Code) *diag.Diagnostic {
-	r.read(f)
+// syntaxFault returns the YAML error of the file of f, to be reported instead of an error with code, or nil if it has
+// none. For [output.CodeForeign], it returns only a merge conflict.
+func (r *Review) syntaxFault(f *Finding, code diag.Code) *diag.Diagnostic {
+	r.load(f)
 	if f.doc.Root != nil || len(f.faults) == 0 || code == output.CodeForeign && f.doc.File.Conflict().IsZero() {
 		return nil
 	}
 	d := f.faults[0]
-	d.Notes = append(d.Notes, "`"+r.Forced("export", r.Shown(f.Path))+"` writes the config anew, and keeps a copy")
+	d.Notes = append(d.Notes, "`"+r.ForceCommand("export", r.DisplayPath(f.Path))+"` writes the config anew, and keeps a copy")
 	return &d
 }
 
-// fault adds some differences of a config to a diagnostic.
-func (r *Review) fault(f *Finding, d diag.Diagnostic, differences []threeway.Difference) *diag.Diagnostic {
-	for _, v := range differences[:min(len(differences), mostShown)] {
+// withDifferences returns d with a note for each of the first maxShown differences, and with labels at the values that
+// both sides changed. If there is no such label, it points at the file of f.
+func (r *Review) withDifferences(f *Finding, d diag.Diagnostic, differences []threeway.Difference) *diag.Diagnostic {
+	for _, v := range differences[:min(len(differences), maxShown)] {
 		says := func(side int) string { return strings.Replace("`"+v.Sides()[side]+"`", "``", "nothing", 1) }
 		d.Notes = append(d.Notes, "`"+v.Name+"`: the config has "+says(0)+", the sources have "+says(1))
 		if v.Author == threeway.Both && v.Config != nil && v.Sources != nil && !v.Sources.Span.IsZero() {
 			d.Labels = append(d.Labels, diag.Label{Span: v.Config.Span}, diag.Label{Span: v.Sources.Span})
 		}
 	}
-	if more := len(differences) - mostShown; more > 0 {
-		d.Notes = append(d.Notes, fmt.Sprintf("and %d more; `%s` shows all", more, r.command("export", "--check")))
+	if more := len(differences) - maxShown; more > 0 {
+		d.Notes = append(d.Notes, fmt.Sprintf("and %d more; `%s` shows all", more, r.commandLine("export", "--check")))
 	}
 	if d.Labels == nil {
-		d.Labels = []diag.Label{{Span: source.NewOutputPath(r.Shown(f.Path)).Whole()}}
+		d.Labels = []diag.Label{{Span: source.NewOutputPath(r.DisplayPath(f.Path)).Whole()}}
 	}
 	return &d
 }
 
-// unabsorbed returns the error about an edit that an export must keep.
-func (r *Review) unabsorbed(f *Finding) *diag.Diagnostic {
-	if d := cmp.Or(r.unreadable(f, CodeNotAbsorbed), r.Conflict(f, false)); d != nil {
+// unabsorbedFault returns the error about an edit of f that an export must not overwrite. A syntax error or a conflict
+// takes precedence.
+func (r *Review) unabsorbedFault(f *Finding) *diag.Diagnostic {
+	if d := cmp.Or(r.syntaxFault(f, CodeNotAbsorbed), r.Conflict(f, false)); d != nil {
 		return d
 	}
-	return r.fault(f, diag.Diagnostic{
-		Code: CodeNotAbsorbed, Message: "`" + r.Shown(f.Path) + "` has an edit that is not absorbed",
-		Help: "carry it into the sources with `" + r.command("absorb") + "`, or drop it with `" +
-			r.Forced("export", r.Shown(f.Path)) + "`",
-	}, threeway.By(f.Differences, threeway.Config))
+	return r.withDifferences(f, diag.Diagnostic{
+		Code: CodeNotAbsorbed, Message: "`" + r.DisplayPath(f.Path) + "` has an edit that is not absorbed",
+		Help: "carry it into the sources with `" + r.commandLine("absorb") + "`, or drop it with `" +
+			r.ForceCommand("export", r.DisplayPath(f.Path)) + "`",
+	}, threeway.FilterByAuthor(f.Differences, threeway.Config))
 }
 
-// deletion returns the error about a deleted config that an export must not bring back unasked.
-func (r *Review) deletion(f *Finding) *diag.Diagnostic {
-	file := r.Shown(f.Path)
+// deletedConfigFault returns the error about a config that a commit has deleted, and that an export restores only with
+// `--force`.
+func (r *Review) deletedConfigFault(f *Finding) *diag.Diagnostic {
+	file := r.DisplayPath(f.Path)
 	return new(diag.New(CodeNotAbsorbed, source.NewOutputPath(file).Whole(),
 		"a commit has deleted `"+file+"`, and the sources still have its cell",
-		"remove the cell with `"+r.command("absorb", file)+"`, or bring the config back with `"+
-			r.Forced("export", file)+"`"))
+		"remove the cell with `"+r.commandLine("absorb", file)+"`, or bring the config back with `"+
+			r.ForceCommand("export", file)+"`"))
 }
 
-// Broken returns the configs that have a merge conflict.
-func (r *Review) Broken() (files []string) {
+// FilesWithMergeConflict returns the paths, for display, of the configs that have git's conflict markers.
+func (r *Review) FilesWithMergeConflict() (files []string) {
 	for _, name := range slices.Sorted(maps.Keys(r.findings)) {
 		if f := r.findings[name]; f.doc != nil && f.doc.Root == nil && !f.doc.File.Conflict().IsZero() {
 			files = append(files, diag.Clean(filepath.Join(r.dir, name)))

@@ -19,19 +19,19 @@ func (r *Review) judge(cases []*output.Case) {
 		if k.Config != nil {
 			k.Next = k.Config.Content(nil) // until planExport finds a reason for another text
 		}
-		if !k.SameData && k.Text != nil && !r.IsSkipped(k.Drift) && !r.byRecord(f) {
+		if !k.SameData && k.Text != nil && !r.IsSkipped(k.Drift) && !r.judgeByRecord(f) {
 			undecided = append(undecided, f)
 		}
 	}
-	r.history.follow(undecided)
-	undecided = slices.DeleteFunc(undecided, r.isAsCommitted)
-	r.history.follow(undecided)
+	r.history.setFollowed(undecided)
+	undecided = slices.DeleteFunc(undecided, r.judgeByHead)
+	r.history.setFollowed(undecided)
 	for _, f := range undecided {
 		if f.Config == nil {
 			r.judgeOrphan(f)
 		} else {
-			r.merge(f, r.pastOf(f))
-			f.Printed = f.Printed || r.history.hasPrinted(f.Path, f.Text)
+			r.mergeThreeWay(f, r.pastOf(f))
+			f.Printed = f.Printed || r.history.wasRendered(f.Path, f.Text)
 		}
 	}
 }
@@ -62,30 +62,31 @@ func (r *Review) newFinding(k *output.Case) *Finding {
 	return r.findings[k.Path]
 }
 
-// isAsCommitted judges a config that is as HEAD has it and prints it, and reports whether it is one. That spares
-// parsing most configs, and looking for them in earlier commits.
-func (r *Review) isAsCommitted(f *Finding) bool {
+// judgeByHead is a fast path for a file that is unchanged since HEAD and agreed with its sources there. It marks such a
+// file as SourcesChanged and returns true. That avoids parsing most configs, and searching earlier commits for them.
+func (r *Review) judgeByHead(f *Finding) bool {
 	heads := r.history.heads()
-	if f.Config == nil || f.absorbed != nil || len(heads) != 1 || r.history.operation != "" {
+	if f.Config == nil || f.absorbEntry != nil || len(heads) != 1 || r.history.operation != "" {
 		return false
 	}
-	v := r.history.at(heads[0], f.Path)
+	v := r.history.versionAt(heads[0], f.Path)
 	if v.sources == nil || !bytes.Equal(v.text, f.Text) {
 		return false
 	}
-	if printed := v.prints(f.Text); printed || yamltree.Equal(v.config(), v.sources) {
+	if printed := v.rendersText(f.Text); printed || yamltree.Equal(v.config(), v.sources) {
 		f.State, f.Printed = output.SourcesChanged, f.Printed || printed
 		return true
 	}
 	return false
 }
 
-// merge finds the differences of a config, and gives it the state that they make.
-func (r *Review) merge(f *Finding, past threeway.Past) {
-	if !r.read(f) {
+// mergeThreeWay merges the file of f with its sources, and sets f.merged, f.Differences and f.State. Where past does
+// not know a value, the state that the manifest gave decides. It does nothing if the file is not a YAML map.
+func (r *Review) mergeThreeWay(f *Finding, past threeway.History) {
+	if !r.load(f) {
 		return
 	}
-	f.merged, f.Differences = threeway.Merge(f.doc.Root, f.sources, func(part threeway.Part) threeway.Agreement {
+	f.merged, f.Differences = threeway.Merge(f.doc.Root, f.sources, func(part threeway.Locator) threeway.Agreement {
 		old := past(part)
 		switch {
 		case old.Known:
@@ -96,12 +97,12 @@ func (r *Review) merge(f *Finding, past threeway.Past) {
 		}
 		return old
 	})
-	f.isCutOff = f.isCutOff && len(f.undecided()) > 0
+	f.historyTooShort = f.historyTooShort && len(f.undecided()) > 0
 	switch all := len(f.Differences); {
-	case len(threeway.By(f.Differences, threeway.Unknown)) > 0: // the state by the manifest holds
-	case len(threeway.By(f.Differences, threeway.Sources)) == all:
+	case len(threeway.FilterByAuthor(f.Differences, threeway.Unknown)) > 0: // the state by the manifest holds
+	case len(threeway.FilterByAuthor(f.Differences, threeway.Sources)) == all:
 		f.State = output.SourcesChanged
-	case len(threeway.By(f.Differences, threeway.Config)) == all:
+	case len(threeway.FilterByAuthor(f.Differences, threeway.Config)) == all:
 		f.State = output.FileEdited
 	default:
 		f.State = output.BothChanged

@@ -15,9 +15,10 @@ import (
 	"tailor/render/output"
 )
 
-// lines are lines without their indentation. A line counts as often as it is there.
+// lines is a multiset of trimmed lines: a line that occurs twice is counted twice.
 type lines []string
 
+// linesOf returns the lines of text that are not blank, without surrounding white space.
 func linesOf(text []byte) (all lines) {
 	for line := range bytes.Lines(text) {
 		if line = bytes.TrimSpace(line); len(line) > 0 {
@@ -27,6 +28,7 @@ func linesOf(text []byte) (all lines) {
 	return all
 }
 
+// minus returns the multiset difference: each line of b cancels one equal line of a.
 func (a lines) minus(b lines) (rest lines) {
 	counts := make(map[string]int, len(b))
 	for _, line := range b {
@@ -41,10 +43,10 @@ func (a lines) minus(b lines) (rest lines) {
 	return rest
 }
 
-func (a lines) common(b lines) lines { return a.minus(a.minus(b)) }
+func (a lines) intersect(b lines) lines { return a.minus(a.minus(b)) }
 
-// notesOf returns the comments of a config that are for people.
-func notesOf(text []byte) lines {
+// humanComments returns the comments in text, a config, except those for which [IsMachineComment] is true.
+func humanComments(text []byte) lines {
 	if !bytes.ContainsRune(bundle.WithoutHeader(text), '#') {
 		return nil
 	}
@@ -52,59 +54,63 @@ func notesOf(text []byte) lines {
 	return slices.DeleteFunc(doc.Notes(), IsMachineComment)
 }
 
-// IsMachineComment reports whether a comment is about the file that has it, and must not go to another one.
+// IsMachineComment reports whether line is the header of an export or an editor modeline. Such a comment describes the
+// file that it is in, and must not be copied to another one.
 func IsMachineComment(line string) bool { return isHeader(line) || yamledit.IsModeline(line) }
 
-// Notes returns the comments that a person has added to a config and taken out of it, since the sources were last told.
-func (r *Review) Notes(d output.Drift) (added, dropped []string) {
-	now, last := notesOf(d.Text), cmp.Or(r.record.entries()[d.Path], &entry{})
-	old, fresh := last.Notes, now.minus(last.Notes)
+// CommentChanges returns the comments that a person has added to and deleted from the config d since its comments were
+// last absorbed.
+func (r *Review) CommentChanges(d output.Drift) (added, dropped []string) {
+	current, last := humanComments(d.Text), cmp.Or(r.record.entries()[d.Path], &entry{})
+	old, fresh := last.Notes, current.minus(last.Notes)
 	isKnown := last.Complete && (last.Stamp == r.record.stamp || bytes.Equal(last.Text, d.Text))
 	if !isKnown && !bytes.Equal(d.Text, d.Config.Text) {
-		old, fresh = r.notesByHistory(d, last, now)
+		old, fresh = r.commentsByHistory(d, last, current)
 	}
-	const mostAtOnce = 2
-	if dropped = old.minus(now); len(now) == 0 && len(dropped) > mostAtOnce && isInLayout(d.Text) {
-		return nil, nil // an earlier release has printed it anew
+	const maxDropped = 2
+	if dropped = old.minus(current); len(current) == 0 && len(dropped) > maxDropped && hasRenderedLayout(d.Text) {
+		return nil, nil // an earlier release regenerated the file without its comments
 	}
 	return fresh, dropped
 }
 
-// notesByHistory returns the comments that a config had and those that are new, where the record does not know all. It
-// asks the commits only if the config and its sources disagree about a comment.
-func (r *Review) notesByHistory(d output.Drift, last *entry, now lines) (old, fresh lines) {
-	old, fresh = last.Notes, now.minus(last.Notes)
+// commentsByHistory returns the comments that the config d had before, and those in current that are new. It is used if
+// last, the record entry of d, may be incomplete. It reads commits only if the config and its sources disagree about a
+// comment.
+func (r *Review) commentsByHistory(d output.Drift, last *entry, current lines) (old, fresh lines) {
+	old, fresh = last.Notes, current.minus(last.Notes)
 	unknown := slices.DeleteFunc(slices.Clone(fresh), r.inSources(d.Config))
-	if last.Stamp != r.record.stamp || notesOf(last.Text) != nil { // else each comment is new
+	// otherwise the config had no comments, so each one is new
+	if last.Stamp != r.record.stamp || humanComments(last.Text) != nil {
 		fresh = unknown
 	}
-	if len(unknown) == 0 && len(r.notesFor(d.Config).minus(now)) == 0 {
+	if len(unknown) == 0 && len(r.sourceComments(d.Config).minus(current)) == 0 {
 		return old, fresh
 	}
-	committed, isTold := r.history.notes(d)
-	if slices.ContainsFunc(old.minus(now), r.inSources(d.Config)) { // that commit has not told them
+	committed, isAbsorbed := r.history.committedComments(d)
+	if slices.ContainsFunc(old.minus(current), r.inSources(d.Config)) { // that commit did not absorb the config's comments
 		committed = committed.minus(unknown)
 	}
-	if old = append(old.minus(committed), committed...); isTold {
-		fresh = now.minus(old)
+	if old = append(old.minus(committed), committed...); isAbsorbed {
+		fresh = current.minus(old)
 	}
 	return old, fresh
 }
 
-// notes returns the comments that a config had when its sources were last changed. isTold is false if the history
-// begins there: then nothing says that the sources have been told of them.
-func (h *history) notes(d output.Drift) (_ lines, isTold bool) {
+// committedComments returns the comments that the config d had in the last commit that changed its sources. isAbsorbed
+// is false if there is no such commit or if it has no parent: then nothing suggests that these comments were absorbed.
+func (h *history) committedComments(d output.Drift) (_ lines, isAbsorbed bool) {
 	if len(h.heads()) == 0 {
 		return nil, false
 	}
-	changed := h.lastChange(origin{cmp.Or(h.oldest[d.Path], h.heads()[0]), d.Config.Cell.Image})
+	changed := h.lastSourceChange(imageAtCommit{cmp.Or(h.lastLoaded[d.Path], h.heads()[0]), d.Config.Cell.Image})
 	if len(changed) == 0 {
 		return nil, false
 	}
-	return notesOf(h.file(changed[0], filepath.Join(h.dir, d.Path))), len(changed) > 1
+	return humanComments(h.readFile(changed[0], filepath.Join(h.dir, d.Path))), len(changed) > 1
 }
 
-// inSources returns the test whether a source of a config has a comment.
+// inSources returns a function that reports whether a comment line occurs in one of the source files of c.
 func (r *Review) inSources(c *bundle.Config) func(string) bool {
 	names := c.Entry().Sources
 	return func(line string) bool {
@@ -116,31 +122,31 @@ func (r *Review) inSources(c *bundle.Config) func(string) bool {
 	}
 }
 
-// notesFor returns the comments that the values of a config have in the sources.
-func (r *Review) notesFor(c *bundle.Config) (all lines) {
-	r.treeOf(c.Rendering).Walk(func(n *yamltree.Node) { all = append(all, r.commentOf(n).Lines()...) })
+// sourceComments returns the comments that the values of a config have in the sources.
+func (r *Review) sourceComments(c *bundle.Config) (all lines) {
+	r.treeOf(c.Rendering).Walk(func(n *yamltree.Node) { all = append(all, r.sourceCommentOf(n).Lines()...) })
 	return all
 }
 
-// commentOf returns the comment that a value has in the file that it comes from.
-func (r *Review) commentOf(n *yamltree.Node) yamledit.Comment {
+// sourceCommentOf returns the comment that a value has in the file that it comes from.
+func (r *Review) sourceCommentOf(n *yamltree.Node) yamledit.Comment {
 	file := n.Span.File
 	if file == nil || !layout.IsYAML(file.Path) {
 		return yamledit.Comment{}
 	}
-	if r.comments[file] == nil {
-		r.comments[file] = yamledit.Comments{}
+	if r.commentCache[file] == nil {
+		r.commentCache[file] = yamledit.Comments{}
 		if strings.Contains(file.Text, "#") {
 			root, _ := yamltree.Parse(file)
-			r.comments[file] = (&yamledit.Document{File: file, Root: root}).Comments()
-			passToOperands(root, r.comments[file])
+			r.commentCache[file] = (&yamledit.Document{File: file, Root: root}).Comments()
+			copyCommentsToOperands(root, r.commentCache[file])
 		}
 	}
-	return r.comments[file][n.Span].Without(IsMachineComment)
+	return r.commentCache[file][n.Span].Without(IsMachineComment)
 }
 
-// passToOperands gives the comment of a value such as `{ $set: x }` or `$append: [x]` to x.
-func passToOperands(root *yamltree.Node, comments yamledit.Comments) {
+// copyCommentsToOperands gives the comment of a value such as `{ $set: x }` or `$append: [x]` to x.
+func copyCommentsToOperands(root *yamltree.Node, comments yamledit.Comments) {
 	if root == nil {
 		return
 	}

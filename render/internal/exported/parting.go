@@ -13,35 +13,39 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// parting narrows down where a config and its sources stopped agreeing, while the history is read from HEAD backwards.
+// divergence narrows down the commit in which a config and its sources stopped agreeing, while the history is read from
+// HEAD backwards.
 //
-// Only a plain change of the sources shows that somebody wants the config to follow. A merge can lose a line of a
-// source in a conflict. A commit that also changed configs was meant to leave both sides in agreement, so a value that
-// still differs comes from a revert, or from a fragment that the commit missed.
-type parting struct {
+// Only an ordinary commit that changed the sources and no configs shows that somebody wants the config to be updated. A
+// merge can lose a line of a source in a conflict. A commit that also changed configs was meant to leave both sides in
+// agreement, so a value that still differs comes from a revert, or from a fragment that the commit missed.
+type divergence struct {
 	h *history
 	f *Finding
 	// isUncommitted is true until a commit is found in which the two sides differ.
 	isUncommitted bool
-	// suspects are the oldest version so far in which they differ, and the unreadable ones before it.
+	// suspects are the oldest version so far in which the two sides differ, and the unreadable versions older than it.
 	suspects []*version
 }
 
-func (h *history) partingOf(f *Finding) *parting { return &parting{h: h, f: f, isUncommitted: true} }
+func (h *history) newDivergence(f *Finding) *divergence {
+	return &divergence{h: h, f: f, isUncommitted: true}
+}
 
-// differ notes a version in which the two sides differ, or which cannot be read.
-func (p *parting) differ(v *version) {
+// addSuspect records v, a version in which the two sides differ or which is unreadable. A readable version replaces the
+// suspects so far.
+func (p *divergence) addSuspect(v *version) {
 	if v.isReadable() {
 		p.isUncommitted, p.suspects = false, nil
 	}
 	p.suspects = append(p.suspects, v)
 }
 
-// doubt says when the two sides stopped agreeing, or returns "" if that change was plain. before is the version that
-// precedes the suspects, or nil.
-func (p *parting) doubt(before *version) string {
-	if p.isUncommitted && p.h.unfinished(p.f) != "" {
-		return p.h.unfinished(p.f)
+// doubt says when the two sides stopped agreeing if that change may be an accident, as in "in commit 1a2b3c4 (subject),
+// which is a merge". Otherwise it returns "". before is the version that precedes the suspects, or nil.
+func (p *divergence) doubt(before *version) string {
+	if p.isUncommitted && p.h.operationDoubt(p.f) != "" {
+		return p.h.operationDoubt(p.f)
 	}
 	isConfig := func(file string) bool {
 		name, _ := filepath.Rel(path.Join(".", p.h.repo.Prefix, p.h.fromRoot(".")), file)
@@ -49,11 +53,11 @@ func (p *parting) doubt(before *version) string {
 		return name == p.f.Path || has(before) || slices.ContainsFunc(p.suspects, has)
 	}
 	for _, v := range p.suspects {
-		switch change := p.h.changes[v.commit]; {
+		switch change := p.h.changeCache[v.commit]; {
 		case len(change) > 2:
-			return p.h.inCommit(change[0]) + ", which is a merge"
+			return p.h.describeCommit(change[0]) + ", which is a merge"
 		case len(change) > 0 && slices.ContainsFunc(p.h.summary(change[0]).Files, isConfig):
-			return p.h.inCommit(change[0]) + ", which also changed configs"
+			return p.h.describeCommit(change[0]) + ", which also changed configs"
 		}
 	}
 	return ""
@@ -61,28 +65,29 @@ func (p *parting) doubt(before *version) string {
 
 // revertsSources reports whether the two sides stopped agreeing in a revert that changed sources. A value that only
 // the config lost there may have been exported from a colleague's commit.
-func (p *parting) revertsSources() bool {
+func (p *divergence) revertsSources() bool {
 	if len(p.suspects) == 0 {
 		return false
 	}
-	commit := p.h.changes[p.suspects[0].commit][0] // it has a parent, so it is known
-	return p.h.summary(commit).IsRevert && slices.Index(p.h.lastChange(origin{commit, p.f.Config.Cell.Image}), commit) == 0
+	commit := p.h.changeCache[p.suspects[0].commit][0] // walk has passed this commit, so it is cached
+	return p.h.summary(commit).IsRevert && slices.Index(p.h.lastSourceChange(imageAtCommit{commit, p.f.Config.Cell.Image}), commit) == 0
 }
 
-// reachedStart reports whether the oldest suspect is the first commit that the repository has.
-func (p *parting) reachedStart() bool {
-	return len(p.suspects) > 0 && len(p.h.changes[p.suspects[len(p.suspects)-1].commit]) == 1
+// reachedRootCommit reports whether the oldest suspect is the first commit that the repository has.
+func (p *divergence) reachedRootCommit() bool {
+	return len(p.suspects) > 0 && len(p.h.changeCache[p.suspects[len(p.suspects)-1].commit]) == 1
 }
 
-// isShallow reports whether a shallow clone has ended the search.
-func (p *parting) isShallow() bool { return p.reachedStart() && p.h.isShallow() }
+// reachedShallowEnd reports whether the search ended because a shallow clone has no older commits.
+func (p *divergence) reachedShallowEnd() bool { return p.reachedRootCommit() && p.h.isShallow() }
 
-// past returns the history of a config. At a merge it follows the parent that brought the difference, as blame does.
-func (h *history) past(f *Finding) threeway.Past {
-	return func(part threeway.Part) threeway.Agreement {
-		config, sources, p := part(f.doc.Root), part(f.sources), h.partingOf(f)
+// committedPast returns a function that searches the commits for the last agreement between the file of f and its
+// sources about a value. At a merge it follows the parent that introduced the difference, as `git blame` does.
+func (h *history) committedPast(f *Finding) threeway.History {
+	return func(part threeway.Locator) threeway.Agreement {
+		config, sources, p := part(f.doc.Root), part(f.sources), h.newDivergence(f)
 		likeness := func(commit string) (n int) {
-			v := h.at(commit, f.Path)
+			v := h.versionAt(commit, f.Path)
 			for _, ok := range []bool{true, yamltree.Equal(part(v.config()), config), yamltree.Equal(part(v.sources), sources)} {
 				if ok && v.sources != nil {
 					n++
@@ -99,20 +104,20 @@ func (h *history) past(f *Finding) threeway.Past {
 					return threeway.Agreement{Value: config, Known: true, Doubt: p.doubt(v), IsMutual: p.revertsSources()}
 				}
 			}
-			p.differ(v)
+			p.addSuspect(v)
 		}
-		f.isCutOff = f.isCutOff || p.isShallow()
+		f.historyTooShort = f.historyTooShort || p.reachedShallowEnd()
 		return threeway.Agreement{Doubt: p.doubtAtEnd()}
 	}
 }
 
-// doubtAtEnd is doubt for a history in which the two sides never agree. In a shallow clone only a committed manifest
-// can say more, and it is believed unless it lists a source that is missing.
-func (p *parting) doubtAtEnd() string {
-	if !p.reachedStart() {
+// doubtAtEnd is like doubt, for a history in which the two sides never agree. In a shallow clone only a committed
+// manifest has more information, and it is trusted unless it lists a source that is missing.
+func (p *divergence) doubtAtEnd() string {
+	if !p.reachedRootCommit() {
 		return ""
 	}
-	if !p.isShallow() {
+	if !p.reachedShallowEnd() {
 		return p.doubt(nil)
 	}
 	for _, name := range p.h.recordedSources(p.f.Path) {
@@ -131,16 +136,17 @@ func (h *history) recordedSources(name string) []string {
 	return nil
 }
 
-// unfinished returns the doubt about the uncommitted changes of a config's sources: "" unless git is in the middle of a
-// merge or the like. A config that git does not track cannot have a colleague's edit.
-func (h *history) unfinished(f *Finding) string {
+// operationDoubt returns a doubt such as "in the rebase that git has not finished" if uncommitted changes of the
+// sources of f may come from an unfinished git operation, and otherwise "". It returns "" for a config that git does
+// not track, which cannot have a colleague's edit.
+func (h *history) operationDoubt(f *Finding) string {
 	if h.operation == "" || !h.tracks(f.Path) {
 		return ""
 	}
 	return "in the " + h.operation + " that git has not finished"
 }
 
-// summary asks git once about a commit.
+// summary returns the cached [revision.Summary] of commit.
 func (h *history) summary(commit string) revision.Summary {
 	if _, known := h.summaries[commit]; !known {
 		h.summaries[commit], _ = h.repo.Summarize(h.ctx, commit) // the commit was read before
@@ -148,7 +154,8 @@ func (h *history) summary(commit string) revision.Summary {
 	return h.summaries[commit]
 }
 
-func (h *history) inCommit(commit string) string {
+// describeCommit returns the phrase "in commit 1a2b3c4 (subject)", with a long subject truncated.
+func (h *history) describeCommit(commit string) string {
 	const longest = 40
 	s := h.summary(commit)
 	if subject := []rune(s.Subject); len(subject) > longest {

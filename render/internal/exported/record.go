@@ -21,48 +21,51 @@ import (
 	"tailor/render/output"
 )
 
-// record has the configs as the last commands left them. It belongs to one checkout, so its directory hides
-// itself from git. Losing it loses nothing but a witness: a record that cannot be read is empty, and
-// one that cannot be written is left as it is.
+// record is a local cache of the configs as the last export, absorb or import left them. It belongs to one checkout, so
+// git ignores its directory. Losing it only makes a review rely on the commits and the manifest, so a record that
+// cannot be read is empty, and one that cannot be written is left as it is.
 //
-// The file has an entry of gob for each config, in gzip. Its comment is the stamp of the last run over all configs.
+// The file is a gzip stream with a gob-encoded entry for each config. The comment in its gzip header is the stamp of
+// the last run over all configs.
 type record struct {
 	file    string
-	stamp   string // of now
-	entries func() map[string]*entry
+	stamp   string                   // hash of the current [revision.HeadStamp], or outsideGit
+	entries func() map[string]*entry // by path; reads the file on the first call
 }
 
-// largestRecord is the number of bytes up to which a record is unpacked.
-const largestRecord = 400 << 20
+// maxRecordSize is the number of bytes up to which a record is unpacked.
+const maxRecordSize = 400 << 20
 
-// outsideGit is the stamp where there is no HEAD that could move.
+// outsideGit is the stamp of a directory that is not in a git repository.
 const outsideGit = "none"
 
-// entry is a config at a time when it had the data of its sources.
+// entry is the snapshot of a config in the record, taken when the config had the same data as its sources.
 type entry struct {
 	Path  string
-	Stamp string
+	Stamp string // the stamp of the record when the snapshot was taken
 	Text  []byte
-	// Data is the hash in the manifest. If that has another one, something has happened that the record has not seen.
+	// Data is the hash of the config's data, as in the manifest. If the manifest has a different hash, the entry is out
+	// of date.
 	Data string
 	// Absorbed is true if some of its values were written by a person.
 	Absorbed bool
-	// Notes are the comments that the sources have been told of, or that came from them.
+	// Notes are the comments of the config that were absorbed, or that came from the sources.
 	Notes lines
-	// Complete is true if the commits know of no other such comments.
+	// Complete is true if Notes has all such comments, so that the commits need not be searched for more.
 	Complete bool
 }
 
-func recordOf(dir string) *record {
+// openRecord returns the record of the export directory dir. The file is read on first use.
+func openRecord(dir string) *record {
 	dir = render.WithoutLinks(dir)
-	r := &record{file: filepath.Join(dir, layout.Record, "configs.gz"), stamp: outsideGit}
-	if stamp, ok := revision.Stamp(dir); ok {
+	r := &record{file: filepath.Join(dir, layout.RecordDir, "configs.gz"), stamp: outsideGit}
+	if stamp, ok := revision.HeadStamp(dir); ok {
 		r.stamp = bundle.Sum([]byte(stamp))
 	}
 	r.entries = sync.OnceValue(func() map[string]*entry {
 		all := map[string]*entry{}
 		r.read(func(text *gzip.Reader) {
-			for d, e := gob.NewDecoder(io.LimitReader(text, largestRecord)), new(entry); d.Decode(e) == nil; e = new(entry) {
+			for d, e := gob.NewDecoder(io.LimitReader(text, maxRecordSize)), new(entry); d.Decode(e) == nil; e = new(entry) {
 				all[e.Path] = e
 			}
 		})
@@ -71,6 +74,7 @@ func recordOf(dir string) *record {
 	return r
 }
 
+// read calls do with the decompressed file. It does nothing if the file is missing, not regular, or not in gzip format.
 func (r *record) read(do func(*gzip.Reader)) {
 	if info, err := os.Lstat(r.file); err != nil || !info.Mode().IsRegular() {
 		return
@@ -93,8 +97,9 @@ func (r *record) isCurrent() (is bool) {
 
 func (r *record) isEmpty() bool { return len(r.entries()) == 0 }
 
-// current returns the entry of a config if it still counts, else nil. data is the hash in the manifest.
-func (r *record) current(name, data string) *entry {
+// validEntry returns the entry of the config name, or nil if it has none, if HEAD has moved since, or if its hash is
+// not data, the hash in the manifest.
+func (r *record) validEntry(name, data string) *entry {
 	if data == "" {
 		return nil
 	}
@@ -121,9 +126,10 @@ func (r *record) write(full bool) {
 	}
 }
 
-// Remember records the configs that have the data of their sources, now that some changes are applied. absorbed has
-// the paths of those whose comments the sources have been told of, and is true for those that have changed them.
-func (r *Review) Remember(want output.Want, changes *output.Changes, absorbed map[string]bool) {
+// UpdateRecord stores the configs of want that have the same data as their sources in the record. Call it after changes
+// are applied. absorbed has a key for each config whose comments the sources are up to date with, and the value true if
+// absorbing it changed the sources.
+func (r *Review) UpdateRecord(want output.Want, changes *output.Changes, absorbed map[string]bool) {
 	full := want.Full && !want.Record
 	isAbsorbed := slices.Contains(slices.Collect(maps.Values(absorbed)), true)
 	if len(want.Configs) == 0 || !isAbsorbed && changes.Idle() && (r.record.isCurrent() || want.Record && !r.InGit()) {
@@ -132,12 +138,12 @@ func (r *Review) Remember(want output.Want, changes *output.Changes, absorbed ma
 	entries, changed := r.record.entries(), r.forgetDeleted() || full
 	for i := range want.Configs {
 		c := &want.Configs[i]
-		e := r.entryOf(c, cmp.Or(entries[c.Path], &entry{}))
+		e := r.nextEntry(c, cmp.Or(entries[c.Path], &entry{}))
 		if e == nil {
 			continue
 		}
 		if hasChanged, ok := absorbed[c.Path]; ok {
-			e.Notes, e.Complete, e.Absorbed = notesOf(e.Text), !bytes.Equal(e.Text, c.Text), e.Absorbed || hasChanged
+			e.Notes, e.Complete, e.Absorbed = humanComments(e.Text), !bytes.Equal(e.Text, c.Text), e.Absorbed || hasChanged
 		}
 		changed = changed || !reflect.DeepEqual(entries[c.Path], e)
 		entries[c.Path] = e
@@ -147,8 +153,8 @@ func (r *Review) Remember(want output.Want, changes *output.Changes, absorbed ma
 	}
 }
 
-// entryOf returns the entry that follows an old one, or nil if the config does not have the data of its sources.
-func (r *Review) entryOf(c *bundle.Config, old *entry) *entry {
+// nextEntry returns the record entry of c that replaces old, or nil if the file does not have the data of its sources.
+func (r *Review) nextEntry(c *bundle.Config, old *entry) *entry {
 	before, after := c.Text, c.Text
 	if f := r.findings[c.Path]; f != nil {
 		if before, after = f.Text, f.Next; after == nil && f.State != output.InSync {
@@ -165,7 +171,7 @@ func (r *Review) entryOf(c *bundle.Config, old *entry) *entry {
 	if before == nil {
 		e.Notes = nil
 	} else if !bytes.Equal(before, after) {
-		had, has := notesOf(before), notesOf(after)
+		had, has := humanComments(before), humanComments(after)
 		e.Notes = append(e.Notes.minus(had.minus(has)), has.minus(had)...)
 	}
 	return e

@@ -43,7 +43,7 @@ func FindNamed(name render.Arg, p *diag.Printer) (place render.Place, err error)
 	if place.Dir == "" || place.Standalone {
 		err = cmp.Or(changeset.Unmade(relpath.Resolve(dir, name.Value), place), err)
 	}
-	p.Prefix, p.Dir = relpath.FromHere(place.Dir), relpath.Local(place.Dir, dir)
+	p.Prefix, p.Dir = relpath.FromCwd(place.Dir), relpath.Local(place.Dir, dir)
 	return place, err
 }
 
@@ -59,7 +59,7 @@ func FromRoot(w *render.Workspace, name string) string {
 	if filepath.IsAbs(name) {
 		return name
 	}
-	return relpath.FromHere(filepath.Join(w.Dir(), name))
+	return relpath.FromCwd(filepath.Join(w.Dir(), name))
 }
 
 // OutputDir returns the output directory of a workspace, from the current directory.
@@ -85,7 +85,7 @@ func CheckedOut(w *render.Workspace, now *revision.WorkTree, tree *revision.Tree
 	for _, img := range w.Images {
 		isMember[render.WithoutLinks(filepath.Join(w.Dir(), img.Path))] = true
 	}
-	return tree.In(now, func(name string) bool {
+	return tree.AsCheckout(now, func(name string) bool {
 		return filepath.Base(name) == layout.Image && !isMember[render.WithoutLinks(name)]
 	})
 }

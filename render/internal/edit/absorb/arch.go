@@ -109,5 +109,5 @@ func withFileParam(def *yamltree.Node, like render.Rendering) *yamltree.Node {
 		param += "Name"
 	}
 	def = axes.WithSection(def, yamledit.Map(directives.KeyDefault, yamledit.String(old.Value)), "params", param)
-	return yamledit.With(def, yamledit.Keys("fileName"), yamledit.InPlaceOf(old, yamledit.String(template.Of(param))))
+	return yamledit.With(def, yamledit.Keys("fileName"), yamledit.InPlaceOf(old, yamledit.String(template.Ref(param))))
 }

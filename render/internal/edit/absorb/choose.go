@@ -60,7 +60,7 @@ type chooser struct {
 
 // Choose returns the named configs, or without names those that were edited. The error joins diagnostics.
 func (e Export) Choose(names []render.Arg) (Choice, error) {
-	c := chooser{Export: e, recorded: exported.Manifest(e.Dir), hasNames: len(names) > 0}
+	c := chooser{Export: e, recorded: exported.ManifestEntries(e.Dir), hasNames: len(names) > 0}
 	c.Merged, c.Examined = map[string][]byte{}, map[string]bool{}
 	if len(c.recorded) == 0 && !slices.ContainsFunc(e.Drifts, exists) {
 		c.Hint = "no configs were exported to `" + diag.Clean(e.Dir) + "`: " + exportFirst
@@ -93,7 +93,7 @@ func (e Export) Choose(names []render.Arg) (Choice, error) {
 func exists(d output.Drift) bool { return d.Text != nil }
 
 func (c *chooser) file(d output.Drift) File {
-	return File{Path: c.Review.Shown(d.Path), Text: d.Text, Slug: d.Slug}
+	return File{Path: c.Review.DisplayPath(d.Path), Text: d.Text, Slug: d.Slug}
 }
 
 func (c *chooser) unnamed(d output.Drift) error {
@@ -103,7 +103,7 @@ func (c *chooser) unnamed(d output.Drift) error {
 	case output.FileDeleted, output.NoCell:
 		c.Others = append(c.Others, f.Path)
 	case output.Unrecorded:
-		if fault := c.Review.Conflict(c.Review.Of(d.Path), false); fault != nil {
+		if fault := c.Review.Conflict(c.Review.FindingFor(d.Path), false); fault != nil {
 			return fault
 		}
 		return c.named(d) // it is no YAML, which Run reports
@@ -119,12 +119,12 @@ func (c *chooser) named(d output.Drift) error {
 		return c.checkDeleted(d)
 	}
 	f.added, f.dropped = c.notes(d)
-	switch found := c.Review.Of(d.Path); {
+	switch found := c.Review.FindingFor(d.Path); {
 	case d.State == output.InSync && len(f.added)+len(f.dropped) == 0:
 		c.Examined[d.Path] = false
 		return nil
 	case d.State == output.SourcesChanged && !c.Force && len(f.added)+len(f.dropped) > 0:
-		f.merged = c.Review.Updated(found)
+		f.merged = c.Review.UpdatedText(found)
 		c.Merged[d.Path] = f.merged
 	case d.State == output.SourcesChanged && !c.Force:
 		c.Outdated = append(c.Outdated, f.Path)
@@ -133,7 +133,7 @@ func (c *chooser) named(d output.Drift) error {
 		if fault := c.Review.Conflict(found, c.hasNames); fault != nil && !c.Force && d.State == output.BothChanged {
 			return fault
 		}
-		if text := c.Review.Merged(found); !bytes.Equal(text, d.Text) {
+		if text := c.Review.MergedText(found); !bytes.Equal(text, d.Text) {
 			f.merged, c.Merged[d.Path] = text, text
 		}
 	}
@@ -162,12 +162,12 @@ func (c *chooser) unknown(arg render.Arg, name string, isConfig bool) error {
 	case name == "" || len(f.Images) == 0:
 		return fail("is not beside exported configs", "make an image of it with `"+
 			shell.Join([]string{"tailor", "import", f.Path})+"`, or name the directory of its export with `--output-dir`")
-	case !isConfig && !c.Force && (past.ConfigEntry != nil || c.Review.Of(name) != nil):
+	case !isConfig && !c.Force && (past.ConfigEntry != nil || c.Review.FindingFor(name) != nil):
 		return fail("was exported for a cell that the sources no longer export",
-			"delete the file, or bring the cell back with `"+c.Review.Forced("absorb", f.Path)+"`")
+			"delete the file, or bring the cell back with `"+c.Review.ForceCommand("absorb", f.Path)+"`")
 	}
 	c.Examined[name] = true
-	return c.newFile(f, isConfig || c.Review.Of(name) != nil)
+	return c.newFile(f, isConfig || c.Review.FindingFor(name) != nil)
 }
 
 func (c *chooser) newFile(f File, isConfig bool) (err error) {
@@ -214,5 +214,5 @@ func (c *chooser) notes(d output.Drift) (added, dropped []string) {
 	if past := c.recorded[d.Path]; past.SHA256 == bundle.Sum(d.Text) && past.Old == "" {
 		return nil, nil
 	}
-	return c.Review.Notes(d)
+	return c.Review.CommentChanges(d)
 }

@@ -64,5 +64,5 @@ func (r *run) places(p placement.Placed) string {
 			shown[i] += " (removed)"
 		}
 	}
-	return diag.First(3, shown)
+	return diag.JoinFirst(3, shown)
 }

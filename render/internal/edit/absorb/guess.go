@@ -47,7 +47,7 @@ func (r *run) guess(c *record) (guess, error) {
 			continue
 		}
 		near := guess{like: like, similarity: content.Similarity(items.ContentOf(like.Config))}
-		near.renames = near.similarity >= items.Renamed && r.doomedAt(img.Name, like.Cell.Values) != nil
+		near.renames = near.similarity >= items.RenameThreshold && r.doomedAt(img.Name, like.Cell.Values) != nil
 		neighbors = append(neighbors, near)
 		for _, cell := range readName(filepath.Base(c.Path), like) {
 			if !taken[matrix.Stem(img.Name, cell)] {

@@ -89,7 +89,7 @@ func (r *run) makeRoom(ctx context.Context, c *record, lone render.Rendering) er
 	r.changeSlug(lone.Output.Slug, slug)
 	axes := yamledit.Map(firstAxis, yamledit.Inline(yamledit.List(yamledit.String(cell[0].Value))))
 	return r.reopen(ctx, e.EditDefinition(func(def *yamltree.Node) *yamltree.Node {
-		def = yamledit.With(named(def, template.Of(firstAxis)+extension), yamledit.Keys("matrix"), nil)
+		def = yamledit.With(named(def, template.Ref(firstAxis)+extension), yamledit.Keys("matrix"), nil)
 		return yamledit.WithEntry(def, def.Index("fileName")+1, yamledit.Entry("matrix", axes))
 	}))
 }

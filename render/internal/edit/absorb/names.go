@@ -35,7 +35,7 @@ func patternOf(c render.Rendering) string {
 	img, open := c.Cell.Image, slices.Clone(c.Cell.Values)
 	names := c.Names()
 	for i := range open {
-		open[i].Value = template.Of(open[i].Axis)
+		open[i].Value = template.Ref(open[i].Axis)
 		names.Axes[i].Text = open[i].Value
 	}
 	names.Builtins = append([]directives.Name{
@@ -65,8 +65,8 @@ func readName(name string, like render.Rendering) []matrix.Cell {
 	for _, p := range values {
 		if p.Axis != matrix.ArchAxis {
 			pattern = strings.Replace(pattern, "-"+p.Value+"-", "-${"+p.Axis+"}-", 1)
-			out = slices.Concat(out, match(template.Of(p.Axis), words, values),
-				match(template.Of(p.Axis), words+"-"+arch, values))
+			out = slices.Concat(out, match(template.Ref(p.Axis), words, values),
+				match(template.Ref(p.Axis), words+"-"+arch, values))
 		}
 	}
 	out = append(out, match(pattern, "-"+words+"-", values)...)

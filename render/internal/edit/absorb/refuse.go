@@ -14,8 +14,8 @@ func (c *chooser) checkDeleted(d output.Drift) error {
 	c.Review.JudgeMissing([]string{d.Path})
 	f, past, now := c.file(d), c.recorded[d.Path], d.Config.Entry()
 	isChanged := past.ConfigEntry != nil && past.SHA256 != now.SHA256 && past.Data != now.Data
-	if last := c.Review.Of(d.Path).Last; last != nil {
-		isChanged = len(exported.Changes(last, d.Config.Text)) > 0
+	if last := c.Review.FindingFor(d.Path).Last; last != nil {
+		isChanged = len(exported.DescribeChanges(last, d.Config.Text)) > 0
 	} else if d.State == output.NeverExported && (len(c.recorded) > 0 || !slices.ContainsFunc(c.Drifts, exists)) {
 		return f.fault(CodeNoConfig, "`"+f.Path+"` does not exist, and was never exported", exportFirst)
 	}
@@ -23,5 +23,5 @@ func (c *chooser) checkDeleted(d output.Drift) error {
 		return nil
 	}
 	return f.fault(exported.CodeBothChanged, "`"+f.Path+"` was deleted since the export, and its sources changed too",
-		"to remove the cell anyway, run `"+c.Review.Forced("absorb", f.Path)+"`")
+		"to remove the cell anyway, run `"+c.Review.ForceCommand("absorb", f.Path)+"`")
 }

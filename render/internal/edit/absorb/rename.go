@@ -124,7 +124,7 @@ func (n *renaming) slugOf(r render.Rendering) string {
 // inSlugs renames the value in each text that equals a reference, such as the same path under `generated:`.
 func (n *renaming) inSlugs(root *yamltree.Node, reference source.Span, parent *render.Image) *yamltree.Node {
 	at := 1 + slices.Index(parent.Matrix.AxisNames(), n.old.Axis)
-	return yamledit.Respell(root, func(text string) string {
+	return yamledit.RewriteScalars(root, func(text string) string {
 		dir, file := path.Split(text)
 		words := strings.Split(file, "_")
 		if text == strings.Trim(reference.Text(), `"'`) && at < len(words) && words[at] == n.old.Value {

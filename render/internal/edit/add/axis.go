@@ -95,9 +95,9 @@ func slugChange(before, now []string) string {
 	fresh := slices.DeleteFunc(slices.Clone(now), load.SlugSet(before))
 	switch {
 	case len(gone) > 0:
-		return "slugs change: " + diag.First(1, gone) + " out, " + diag.First(1, fresh) + " in"
+		return "slugs change: " + diag.JoinFirst(1, gone) + " out, " + diag.JoinFirst(1, fresh) + " in"
 	case len(fresh) > 0:
-		return "existing slugs stay the same; new slugs: " + diag.First(1, fresh)
+		return "existing slugs stay the same; new slugs: " + diag.JoinFirst(1, fresh)
 	}
 	return "slugs stay the same: `selectors:` or `skip` leaves out the new cells"
 }

@@ -116,7 +116,7 @@ func (im *Import) members(old *yamltree.Node) *yamltree.Node {
 	}
 	var added []*yamltree.Node
 	for _, dir := range dirs {
-		takes := func(member *yamltree.Node) bool { return layout.Takes(member.Value, dir) }
+		takes := func(member *yamltree.Node) bool { return layout.MatchesMember(member.Value, dir) }
 		if !slices.ContainsFunc(old.Items, takes) {
 			added = append(added, yamledit.String(render.EscapeGlob(dir)))
 		}

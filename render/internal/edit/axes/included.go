@@ -107,8 +107,8 @@ func Included(c *render.Cell) iter.Seq2[string, bool] {
 
 // renameUses replaces `${old}` in the files of the image, and in the params of the workspace.
 func (e Editor) renameUses(old, name string) error {
-	inText := func(text string) string { return template.Replace(text, old, template.Of(name)) }
-	inTree := func(n *yamltree.Node) *yamltree.Node { return yamledit.Respell(n, inText) }
+	inText := func(text string) string { return template.Replace(text, old, template.Ref(name)) }
+	inTree := func(n *yamltree.Node) *yamltree.Node { return yamledit.RewriteScalars(n, inText) }
 	e.Workspace.Evaluate(e.Image) // finds the includes of all cells
 	for _, file := range append(slices.Concat(e.Image.Included()), e.fragmentFiles()...) {
 		raw, err := e.Set.Read(file)

@@ -35,7 +35,7 @@ func (s *Set) Fault(name string, err error) *diag.Diagnostic {
 	code, message := output.CodeWrite, "cannot write `"+shown+"`: "+cause
 	help := "nothing was written: free some space, or make it writable, and run tailor again"
 	switch {
-	case errors.Is(err, yamledit.ErrForm):
+	case errors.Is(err, yamledit.ErrUnsupportedForm):
 		code, help = CodeUneditable, "nothing was written: make the change in this file yourself"
 	case errors.Is(err, errJournal):
 		code, message, help = CodeUneditable, "`"+shown+"` is damaged", "check your sources, and remove this file"

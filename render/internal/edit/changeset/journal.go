@@ -65,10 +65,10 @@ func Unmade(dir string, found render.Place) error {
 		}
 		makes := func(c Change) bool { return c.Before == nil && slices.Contains(markers, c.Path) }
 		if up != found.Dir && slices.ContainsFunc(changes, makes) {
-			return new(diag.New(render.CodeUnfinished, source.NewOutputPath(relpath.FromHere(name)).Whole(),
+			return new(diag.New(render.CodeUnfinished, source.NewOutputPath(relpath.FromCwd(name)).Whole(),
 				"a command that makes this workspace was stopped, or is still at work",
 				"run that `tailor import` or `tailor init` again; to keep the files as they are, remove `"+
-					relpath.FromHere(name)+"`"))
+					relpath.FromCwd(name)+"`"))
 		}
 	}
 	return nil
@@ -131,7 +131,7 @@ func (s *Set) some(changes []Change) string {
 	for i, c := range changes {
 		names[i] = diag.Clean(s.Shown(c.Path))
 	}
-	return diag.Some(names, 5)
+	return diag.ListAtMost(names, 5)
 }
 
 // readJournal returns nil if there is no journal.

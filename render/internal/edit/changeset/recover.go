@@ -101,7 +101,7 @@ func (s *Set) isCommitted(ctx context.Context, dir string, changes []Change) (bo
 	return slices.ContainsFunc(changes, func(c Change) bool {
 		text, err := fs.ReadFile(head, s.Absolute(c.Path))
 		if c.After == nil {
-			return err != nil && repo.Had(ctx, head.FromTop(s.Absolute(c.Path)))
+			return err != nil && repo.InHistory(ctx, head.FromTop(s.Absolute(c.Path)))
 		}
 		return err == nil && source.New("", text).Text == source.New("", c.After).Text // git may change line ends
 	}), head.Err()

@@ -48,9 +48,9 @@ func (c *Cell) compare(config *yamltree.Node) []*change {
 }
 
 func (k *comparison) add(ch change) {
-	ch.cell, ch.key = k.cell, k.cell.Cell.Image.Name+" "+ch.name+"\x00"+items.Data(ch.now)
+	ch.cell, ch.key = k.cell, k.cell.Cell.Image.Name+" "+ch.name+"\x00"+items.DataKey(ch.now)
 	if ch.isItem() {
-		ch.key += items.Data(ch.old)
+		ch.key += items.DataKey(ch.old)
 	}
 	k.changes = append(k.changes, &ch)
 }
@@ -144,7 +144,7 @@ func (ch *change) gives(config *yamltree.Node) bool {
 // String describes the change on one line.
 func (ch *change) String() string {
 	const width = 40
-	brief := func(n *yamltree.Node) string { return items.Line(n, width) }
+	brief := func(n *yamltree.Node) string { return items.BriefForDiff(n, width) }
 	switch {
 	case ch.old == nil:
 		return ch.name + ": +" + brief(ch.now)

@@ -16,7 +16,7 @@ import (
 
 // value returns the new value of a change as a source must write it.
 func (ch *change) value() *yamltree.Node {
-	return cmp.Or(ch.cell.moved[items.Data(ch.now)], spell.Literal(ch.now))
+	return cmp.Or(ch.cell.moved[items.DataKey(ch.now)], spell.Literal(ch.now))
 }
 
 // assignment is a new value for a site.
@@ -102,7 +102,7 @@ func split(n *yamltree.Node, v *view, given *yamltree.Node) (out []piece) {
 	parts, _ := template.Parse(nil, n.Value) // it has names
 	for _, p := range parts {
 		if p.IsName {
-			value, _ := v.names.Fill(yamledit.String(template.Of(p.Text)), "")
+			value, _ := v.names.Fill(yamledit.String(template.Ref(p.Text)), "")
 			out = append(out, piece{p.Text, cmp.Or(given.Get(p.Text), value).Value})
 		} else if p.Text != "" {
 			out = append(out, piece{text: p.Text})
@@ -124,7 +124,7 @@ func withNames(old []piece, now *yamltree.Node) *yamltree.Node {
 		end := start + len(p.text)
 		was, is := neighbors(filled(old), oldEnd-len(p.text), oldEnd), neighbors(now.Value, start, end)
 		if (is[0] == "" || is[0] == was[0]) && (is[1] == "" || is[1] == was[1]) {
-			text.WriteString(template.Escape(now.Value[done:start]) + template.Of(p.name))
+			text.WriteString(template.Escape(now.Value[done:start]) + template.Ref(p.name))
 			done, hasName = end, true
 		}
 	}

@@ -103,7 +103,7 @@ func (d *Draft) outcome(c *Cell, ch *change, e edit) (_ outcome, ok bool) {
 
 // missing returns the changes that are not among some others.
 func missing(changes, among []*change) []*change {
-	id := func(ch *change) string { return ch.key + items.Data(ch.old) }
+	id := func(ch *change) string { return ch.key + items.DataKey(ch.old) }
 	count := map[string]int{}
 	for _, ch := range among {
 		count[id(ch)]++

@@ -99,7 +99,7 @@ func isAmong(d diag.Diagnostic, others []diag.Diagnostic) bool {
 func brief(d diag.Diagnostic) string {
 	where := ""
 	if d.Cells != nil {
-		where = " in " + diag.First(1, d.Cells)
+		where = " in " + diag.JoinFirst(1, d.Cells)
 	} else if at := d.Primary().Span; !at.IsZero() {
 		where = " in " + at.File.Path
 	}

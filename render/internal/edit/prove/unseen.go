@@ -135,7 +135,7 @@ func (p *proof) checkSparse() {
 		}
 	}
 	if layers != nil && len(p.changes) > 0 {
-		p.note("not checked, because the sparse checkout hides it: %s", diag.First(1, layers))
+		p.note("not checked, because the sparse checkout hides it: %s", diag.JoinFirst(1, layers))
 	}
 }
 

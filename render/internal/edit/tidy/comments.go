@@ -76,7 +76,7 @@ func placesIn(own *node) map[string]source.Span {
 	visit = func(name, wraps string, n *node) {
 		places[name+"="+directives.Body(n).Value+wraps] = n.Span
 		for _, item := range n.Items {
-			visit(name+"["+items.Data(item)+"]", "", item)
+			visit(name+"["+items.DataKey(item)+"]", "", item)
 		}
 		for _, e := range n.Entries {
 			if !strings.HasPrefix(e.Key.Name, "$") {

@@ -21,7 +21,7 @@ func handwork(value *node) (all []string) {
 		for _, e := range n.Entries {
 			if name := e.Key.Name; strings.HasPrefix(name, "$") && !slices.Contains(plain, name) &&
 				!slices.Contains(overrides, name) {
-				all = append(all, name+items.Data(e.Value))
+				all = append(all, name+items.DataKey(e.Value))
 			}
 		}
 	})

@@ -45,14 +45,14 @@ func siftMap(at yamltree.Path, m *node, keep func(fact) bool) *node {
 		name := at.String()
 		switch {
 		case isWhole(at, n):
-			if keep(fact{at, n, false, name + "=" + items.Data(n)}) {
+			if keep(fact{at, n, false, name + "=" + items.DataKey(n)}) {
 				entries = append(entries, e)
 			}
 			continue
 		case n.Kind == yamltree.Map:
 			e.Value = siftMap(at, n, keep)
 		default:
-			stays := func(item *node) bool { return keep(fact{at, item, true, name + "+" + items.Data(item)}) }
+			stays := func(item *node) bool { return keep(fact{at, item, true, name + "+" + items.DataKey(item)}) }
 			e.Value = yamltree.NewList(filter(n.Items, stays), n.Span)
 		}
 		if e.Value.Size() > 1 {
@@ -100,15 +100,15 @@ func (fs facts) addedTo(config, like *node) *node {
 func (fs facts) insertedInto(list, like *node) *node {
 	missing := map[string]*node{}
 	for _, f := range fs {
-		missing[items.Data(f.value)] = f.value
+		missing[items.DataKey(f.value)] = f.value
 	}
 	before := map[string][]*node{}
 	for _, item := range list.Items {
-		before[items.Data(item)] = nil
+		before[items.DataKey(item)] = nil
 	}
 	var open, out []*node
 	for _, item := range like.List() {
-		data := items.Data(item)
+		data := items.DataKey(item)
 		if earlier, has := before[data]; has {
 			before[data], open = append(earlier, open...), nil
 		} else if missing[data] != nil {
@@ -116,8 +116,8 @@ func (fs facts) insertedInto(list, like *node) *node {
 		}
 	}
 	for _, item := range list.Items {
-		out = append(append(out, before[items.Data(item)]...), item)
-		delete(before, items.Data(item))
+		out = append(append(out, before[items.DataKey(item)]...), item)
+		delete(before, items.DataKey(item))
 	}
 	return yamltree.NewList(append(out, open...), list.Span)
 }
@@ -127,13 +127,13 @@ func (fs facts) String() string {
 	const width = 30
 	parts := fs.byPath()
 	if len(fs) == 1 && fs[0].isItem {
-		return fs[0].at.String() + "[" + items.Line(fs[0].value, width) + "]"
+		return fs[0].at.String() + "[" + items.BriefForDiff(fs[0].value, width) + "]"
 	}
 	names := make([]string, len(parts))
 	for i, part := range parts {
 		names[i] = part[0].at.String()
 	}
-	return diag.First(2, names)
+	return diag.JoinFirst(2, names)
 }
 
 // inOrderOf returns a config whose maps have their keys in the order of another one.

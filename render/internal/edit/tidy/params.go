@@ -40,12 +40,12 @@ func (t *tidier) withParams(
 		}
 		root := cmp.Or(trees[file], t.Tree(file))
 		inFile, ok := yamledit.PathOf(root, cmp.Or(old, yamledit.List()).Span)
-		if !ok || name != "" && old.Value != template.Of(name) {
+		if !ok || name != "" && old.Value != template.Ref(name) {
 			return false
 		}
 		if name == "" {
 			name = paramName(raw, at, taken)
-			trees[file] = yamledit.With(root, inFile, yamledit.InPlaceOf(old, yamledit.String(template.Of(name))))
+			trees[file] = yamledit.With(root, inFile, yamledit.InPlaceOf(old, yamledit.String(template.Ref(name))))
 			t.keepValue(trees, others, group, name, old)
 		}
 		for _, l := range t.layoutHomes(group) {

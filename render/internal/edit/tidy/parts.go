@@ -22,7 +22,7 @@ func (t *tidier) reuseParts(c *cell, own *layer) {
 	}
 	for _, l := range layersOf(c.Layers[0].Cells) {
 		eachReference(nil, t.section(l, nil, "config"), func(at yamltree.Path, n *node) {
-			key := at.String() + items.Data(n)
+			key := at.String() + items.DataKey(n)
 			if tried[key] || slices.Contains(c.Layers, l) || c.Want.At(at) == nil || len(at) > 0 && at[0].Key == ic.LayoutKey {
 				return
 			}
