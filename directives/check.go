@@ -68,7 +68,9 @@ func (c *checker) checkValue(n *yamltree.Node, a valueContext) {
 		c.checkUnset(n.Span, a)
 	case n.Kind == yamltree.List:
 		for _, item := range n.Items {
-			c.checkValue(item, valueContext{allowMatch: a.allowMatch, marker: a.marker, inList: true, inBadDirective: a.inBadDirective})
+			c.checkValue(item, valueContext{
+				allowMatch: a.allowMatch, marker: a.marker, inList: true, inBadDirective: a.inBadDirective,
+			})
 			if isMarker(item) {
 				key := item.Entries[0].Key
 				c.report(CodeMisplacedMarker, key.Span, "`"+key.Name+"` cannot mark an item of a list",
@@ -89,7 +91,9 @@ func (c *checker) checkMap(n *yamltree.Node, a valueContext) {
 	if use >= 0 || !slices.ContainsFunc(n.Entries, isDirectiveKey) || !c.checkKeys(n) {
 		for _, e := range n.Entries {
 			if e.Key.Name != KeyUse {
-				c.checkValue(e.Value, valueContext{underKey: true, marker: a.marker, inList: a.inList, inBadDirective: a.inBadDirective || isDirectiveKey(e)})
+				c.checkValue(e.Value, valueContext{
+					underKey: true, marker: a.marker, inList: a.inList, inBadDirective: a.inBadDirective || isDirectiveKey(e),
+				})
 			}
 		}
 		return

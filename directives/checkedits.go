@@ -26,7 +26,9 @@ func (c *checker) checkMatch(e yamltree.Entry, a valueContext) {
 
 // checkEditFields checks that n, the value of the directive name, is a map with `items` and exactly one of the keys one
 // and other. It returns the value of `items`; ok is false if it reported a fault.
-func (c *checker) checkEditFields(n *yamltree.Node, a valueContext, name, one, other string) (items *yamltree.Node, ok bool) {
+func (c *checker) checkEditFields(
+	n *yamltree.Node, a valueContext, name, one, other string,
+) (items *yamltree.Node, ok bool) {
 	keys := []string{one, other, "items"}
 	example := map[string]string{KeyMerge: "$merge: { key: NAME, items: [...] }",
 		KeyInsert: "$insert: { before: ITEM, items: [...] }"}[name]

@@ -22,7 +22,9 @@ func conflictFault(at *pathState, from []Contribution) Fault {
 	last := from[len(from)-1]
 	d := diag.Diagnostic{Code: CodeConflict, Path: at.path, Message: conflictMessage(at, from), Notes: conflictNotes(from),
 		Help: conflictHelp(at, from)}
-	mixedPriorities := slices.ContainsFunc(from, func(c Contribution) bool { return c.highestPriority(none) != last.highestPriority(none) })
+	mixedPriorities := slices.ContainsFunc(from, func(c Contribution) bool {
+		return c.highestPriority(none) != last.highestPriority(none)
+	})
 	for i, c := range slices.Backward(from) {
 		text := Shown(c.Node)
 		if mixedPriorities || c.highestPriority(none) == Forced {

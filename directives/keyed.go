@@ -86,7 +86,8 @@ func (l *list) mergeByKey(items []*yamltree.Node, names []string) {
 // mergeByPolicy merges the plain list n under a `key:` policy. Every item, old and new, must have the policy's keys.
 func (l *list) mergeByPolicy(n *yamltree.Node) *diag.Diagnostic {
 	r := l.at.listPolicy
-	d := cmp.Or(missingKeyFault(l.indexByKey(r.Keys).unkeyed, r.Keys), missingKeyFault(n.Items, r.Keys), repeatedKeyFault(n.Items, r.Keys))
+	d := cmp.Or(missingKeyFault(l.indexByKey(r.Keys).unkeyed, r.Keys), missingKeyFault(n.Items, r.Keys),
+		repeatedKeyFault(n.Items, r.Keys))
 	if d == nil {
 		l.mergeByKey(n.Items, r.Keys)
 		return nil

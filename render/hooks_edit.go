@@ -34,7 +34,8 @@ func (w *Workspace) CanAdd(name Arg) (unnamed Document, _ []diag.Diagnostic) {
 		f.add(BadName(name))
 	}
 	if other := w.Image(name.Value); other != nil {
-		f.checkUnique([]Arg{other.nameArg(), name}, "two images would be named `%s`", "choose another name: it starts every slug")
+		f.checkUnique([]Arg{other.nameArg(), name}, "two images would be named `%s`",
+			"choose another name: it starts every slug")
 	}
 	if w.marker == layout.Image {
 		f.failAt(CodeNotTaken, name.Span, "a lone `"+layout.Image+"` is a workspace of one image",

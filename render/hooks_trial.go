@@ -44,7 +44,8 @@ func (r Rendering) Trial(layers []*Layer, params *yamltree.Node) (_ Rendering, m
 	if i := slices.IndexFunc(c.Outputs, func(o Output) bool { return o.Slug == r.Output.Slug }); i >= 0 {
 		o = c.Outputs[i]
 	}
-	if merged = c.merge(img.trialMergers[configPhase], configPhase).Get("config"); merged == nil || merged.Kind != yamltree.Map {
+	if merged = c.merge(img.trialMergers[configPhase], configPhase).Get("config"); merged == nil ||
+		merged.Kind != yamltree.Map {
 		merged = yamltree.NewMap(nil, source.Span{})
 	}
 	r = c.renderOutput(o, merged, &renderer{})

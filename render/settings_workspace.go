@@ -77,7 +77,8 @@ func (w *Workspace) openWorkspaceFile(name string) {
 	before = len(f.diags)
 	images := f.checkKeys(root.Get("images"), "images", imagesKeys)
 	members := w.memberDirs(images, &f)
-	inline := f.mapList(images, "inline", "an item of `inline`", "write `- name: NAME`, and other keys of an image below it")
+	inline := f.mapList(images, "inline", "an item of `inline`",
+		"write `- name: NAME`, and other keys of an image below it")
 	w.report.Add(f.diags...)
 	w.unreadable = hasError(f.diags[before:])
 	for _, dir := range members {

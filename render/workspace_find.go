@@ -54,7 +54,8 @@ func FindNamed(dir string, arg Arg) (Place, error) {
 	if place := placeIn(target, layout.Workspace, layout.Image); place.Dir != "" {
 		return place, nil
 	}
-	return Place{}, withRenameHelp(target, badWorkspaceArg(arg, "`"+arg.Value+"` has no `tailor.yaml` and no `image.yaml`"))
+	return Place{}, withRenameHelp(target,
+		badWorkspaceArg(arg, "`"+arg.Value+"` has no `tailor.yaml` and no `image.yaml`"))
 }
 
 // placeIn returns the Place for the first marker that exists in a directory, or the zero Place.

@@ -56,7 +56,8 @@ func (w *Workspace) overlookedImage(dir string) []diag.Diagnostic {
 	switch {
 	case err != nil && slices.Contains([]string{layout.DefaultOutput, w.Settings.OutputDir, w.Settings.ExportDir}, dir):
 	case Escapes(err) && imageErr == nil:
-		return notReadWarning(dir, "the link is absolute or leaves the workspace", "move the image into the workspace"+exclude)
+		return notReadWarning(dir, "the link is absolute or leaves the workspace",
+			"move the image into the workspace"+exclude)
 	case errors.Is(err, fs.ErrNotExist) && path.Ext(dir) == "":
 		return notReadWarning(dir, "the link leads nowhere", "repair it if it is an image"+exclude)
 	case err != nil || !info.IsDir():

@@ -34,8 +34,8 @@ func (s *run) printFixSteps(r *engine.Rendered, foreign int) {
 	absorb := "`" + s.commandForExport("absorb") + "`"
 	s.printStep("edited", filesByState[output.FileEdited], absorb+" carries the edits into the sources")
 	s.printStep("edited and out of date", filesByState[output.BothChanged], absorb+" joins both changes")
-	s.printStep("out of date", slices.Concat(filesByState[output.SourcesChanged], deleted, filesByState[output.NeverExported]),
-		"after that, run `"+s.fixCommand(false)+"`")
+	outdated := slices.Concat(filesByState[output.SourcesChanged], deleted, filesByState[output.NeverExported])
+	s.printStep("out of date", outdated, "after that, run `"+s.fixCommand(false)+"`")
 }
 
 // printQuestions prints each case in which the user must choose between an exported config and its sources, with a

@@ -77,25 +77,36 @@ func (s *run) complete(request shell.Request) shell.Answer {
 
 // completePosArg completes a positional argument, according to what the command expects at its position.
 func (s *run) completePosArg(current string) shell.Answer {
-	specs := s.cmd.argSpecs
-	switch n := len(s.posArgs); {
-	case s.cmd.Name == "add" && n > 0:
-		return s.completeAdd(current)
-	case s.cmd.Name == "rename" || s.cmd.Name == "remove":
-		return s.completeVariant(current)
-	case s.cmd.Name == "explain" && n > 0:
-		if a := s.completeKind("KEY", current); len(a.Candidates) > 0 {
-			return a
-		}
-		return s.completeKind("IMAGE|SLUG", current)
-	case n < len(specs) || len(specs) > 0 && specs[len(specs)-1].repeats:
+	if s.cmd.completeArg != nil {
+		return s.cmd.completeArg(current)
+	}
+	return s.completeBySpec(current)
+}
+
+// completeBySpec completes a positional argument from the argSpecs of the command.
+func (s *run) completeBySpec(current string) shell.Answer {
+	specs, n := s.cmd.argSpecs, len(s.posArgs)
+	if n < len(specs) || len(specs) > 0 && specs[len(specs)-1].repeats {
 		return s.completeKind(strings.Join(specs[min(n, len(specs)-1)].choices(), "|"), current)
 	}
 	return shell.Answer{}
 }
 
+// completeExplain completes an image or a slug and, after the first of these, also a path in the config.
+func (s *run) completeExplain(current string) shell.Answer {
+	if len(s.posArgs) > 0 {
+		if a := s.completeKind("KEY", current); len(a.Candidates) > 0 {
+			return a
+		}
+	}
+	return s.completeKind("IMAGE|SLUG", current)
+}
+
 // completeAdd completes the words after `tailor add axis` and the like.
 func (s *run) completeAdd(current string) shell.Answer {
+	if len(s.posArgs) == 0 {
+		return s.completeBySpec(current)
+	}
 	kind := map[string]string{"axis": "AXIS", "fragment": "AXIS=VALUE[,VALUE]"}[s.posArgs[0].Value]
 	if kind == "" || kind == "AXIS" && len(s.posArgs) > 2 {
 		return shell.Answer{}

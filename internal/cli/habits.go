@@ -104,7 +104,8 @@ func (g *suggester) readWorkspace(w *render.Workspace) {
 				continue
 			}
 			dir := relpath.Resolve(w.Dir(), cmp.Or(w.Settings.ExportDir, c.Image.Dir))
-			if g.exampleSlug = o.Slug; exists(filepath.Join(dir, o.File)) || exists(filepath.Join(w.Dir(), render.OutputManifest)) {
+			if g.exampleSlug = o.Slug; exists(filepath.Join(dir, o.File)) ||
+				exists(filepath.Join(w.Dir(), render.OutputManifest)) {
 				g.writeCommand = "export"
 			}
 		}
@@ -152,7 +153,8 @@ func (g *suggester) habitHelp(h habit.Habit) string {
 		}
 	}
 	if h.Ours != "" {
-		return g.formatSuggestion(h.Says, []string{strings.Replace(strings.Fields(h.Ours)[0], "WRITE", g.writeCommand, 1), "--help"})
+		return g.formatSuggestion(h.Says,
+			[]string{strings.Replace(strings.Fields(h.Ours)[0], "WRITE", g.writeCommand, 1), "--help"})
 	}
 	return h.Says
 }
@@ -215,15 +217,23 @@ func (g *suggester) canRun(words []string) bool {
 		return true
 	}
 	trial.checkPosArgs()
-	switch words[0] {
-	case "diff", "affected":
-		return g.inGit
-	case "add":
-		return trial.ok() && g.exampleSlug != "" && len(words) > 2
-	case "remove", "rename":
-		return trial.ok() && slices.ContainsFunc(words, g.namesAxis)
+	if trial.cmd.canRun != nil {
+		return trial.cmd.canRun(g, words, trial.ok())
 	}
 	return trial.ok()
+}
+
+// canCompare is command.canRun for the commands that read a git revision.
+func (g *suggester) canCompare([]string, bool) bool { return g.inGit }
+
+// canAdd is command.canRun for `tailor add`, which needs a workspace and a name.
+func (g *suggester) canAdd(words []string, validArgs bool) bool {
+	return validArgs && g.exampleSlug != "" && len(words) > 2
+}
+
+// canChangeVariants is command.canRun for the commands that need an existing axis.
+func (g *suggester) canChangeVariants(words []string, validArgs bool) bool {
+	return validArgs && slices.ContainsFunc(words, g.namesAxis)
 }
 
 // formatSuggestion returns explanation, followed by the advice to run tailor with words. It appends those of the user's
@@ -292,7 +302,8 @@ func (g *suggester) flagHelp(i int) string {
 	case isKnown && f.habit.Kind == habit.ValuedFlag:
 		explanation = ""
 	case !isKnown && explanation == "" && strings.HasPrefix(f.habit.Ours, "--select"):
-		explanation = "`--select AXIS=VALUE` picks cells, and " + diag.SuggestOrList("", "axis", slices.Compact(g.axes.AxisNames()))
+		explanation = "`--select AXIS=VALUE` picks cells, and " + diag.SuggestOrList("", "axis",
+			slices.Compact(g.axes.AxisNames()))
 	case !isKnown && explanation == "":
 		explanation = "`" + g.line.title() + "` has nothing of the kind"
 	}

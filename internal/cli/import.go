@@ -11,8 +11,9 @@ import (
 
 func (s *run) importConfigs(ctx context.Context) error {
 	return s.printSummary(engine.Import(ctx, s.editOptions(), engine.ImportOptions{
-		Paths: s.posArgs, FileName: s.flagArg("file-name"), Image: s.flagArg("image"), IgnoreOrder: s.flagArgs("ignore-order"),
-		DryRun: s.isOn("dry-run"),
+		Paths: s.posArgs, FileName: s.flagArg("file-name"), Image: s.flagArg("image"),
+		IgnoreOrder: s.flagArgs("ignore-order"),
+		DryRun:      s.isOn("dry-run"),
 	}))
 }
 

@@ -29,8 +29,8 @@ type typedFlag struct {
 }
 
 // splitCommandLine splits words into the command, flags and positional arguments. findFlag returns the flag for a word
-// such as `-o`, or nil.
-func splitCommandLine(words []string, findFlag func(string) flag) commandLine {
+// such as `-o`, or nil, and takesJobs reports whether a command has the flag `-j`.
+func splitCommandLine(words []string, findFlag func(string) flag, takesJobs func(command string) bool) commandLine {
 	text := strings.Join(append([]string{"tailor"}, words...), " ")
 	l, start := commandLine{words: words, file: source.NewCommandLine(text), argsBeforeDashes: -1}, len("tailor ")
 	for _, text := range words {
@@ -41,7 +41,8 @@ func splitCommandLine(words []string, findFlag func(string) flag) commandLine {
 			l.argsBeforeDashes, l.awaitsValue = len(l.posArgs), false
 		case l.awaitsValue && findFlag(name) == nil:
 			l.flags[len(l.flags)-1].value, l.awaitsValue = word, false
-		case l.argsBeforeDashes < 0 && l.command.Value == "build" && text != "-j" && strings.TrimRight(text, "0123456789") == "-j":
+		case l.argsBeforeDashes < 0 && text != "-j" && strings.TrimRight(text, "0123456789") == "-j" &&
+			takesJobs(l.command.Value):
 			l.addFlag(render.Arg{Value: "-j", Span: word.Part(0, 2)}, findFlag("-j")) // `-j4`, as for make
 			l.flags[len(l.flags)-1].value, l.awaitsValue = render.Arg{Value: text[2:], Span: word.Part(2, len(text))}, false
 		case l.argsBeforeDashes < 0 && len(text) > 1 && text[0] == '-':

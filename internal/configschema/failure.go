@@ -26,7 +26,9 @@ func flattenFailures(err error, n *yamltree.Node, path yamltree.Path) []failure 
 	if !ok {
 		return nil
 	}
-	f := failure{path: slices.Concat(path, resolvePointer(n, e.InstanceLocation)), schemaURL: e.SchemaURL, kind: e.ErrorKind}
+	f := failure{
+		path: slices.Concat(path, resolvePointer(n, e.InstanceLocation)), schemaURL: e.SchemaURL, kind: e.ErrorKind,
+	}
 	causes := make([][]failure, len(e.Causes))
 	for i, cause := range e.Causes {
 		causes[i] = flattenFailures(cause, n, path)

@@ -80,7 +80,8 @@ func groupByCause(all []entry) (out []entry) {
 // groupNote returns the note that counts the diagnostics of group after the first, and lists the places of up to ten.
 func groupNote(group []*entry) string {
 	const maxListed = 10
-	lines := append(make([]string, 0, 1+maxListed), formatThousands(len(group)-1)+" more like this; `--all-errors` prints each")
+	lines := append(make([]string, 0, 1+maxListed),
+		formatThousands(len(group)-1)+" more like this; `--all-errors` prints each")
 	for _, d := range group[1:min(len(group), 1+maxListed)] {
 		line := d.Place(d.Primary().Span)
 		if d.Message != group[0].Message {

@@ -21,7 +21,8 @@ type Match struct {
 //
 //  1. They are equal.
 //  2. They have the same [ID].
-//  3. They are maps between the same neighbors, no decisive ID key differs, and they share an entry or are the only unpaired items there.
+//  3. They are maps between the same neighbors, no decisive ID key differs, and they share an entry or are the only
+//     unpaired items there.
 func Pair(old, now []*yamltree.Node) []Match {
 	before, after := keysOf(old, DataKey), keysOf(now, DataKey)
 	p := pairInOrder(before, after)

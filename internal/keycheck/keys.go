@@ -98,7 +98,10 @@ func (c *Checker) guessKey(key *yamltree.Key, t *ic.Type) guess {
 		return g
 	}
 	names := t.KeyNames()
-	g = guess{typo: typoCorrections(key.Name, names), longer: expansions(key.Name, names), otherMaps: candidateMaps(key.Name, c.mapPath())}
+	g = guess{
+		typo: typoCorrections(key.Name, names), longer: expansions(key.Name, names),
+		otherMaps: candidateMaps(key.Name, c.mapPath()),
+	}
 	if c.guesses == nil {
 		c.guesses = map[unknownKey]guess{}
 	}

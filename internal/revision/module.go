@@ -108,7 +108,8 @@ func (m *module) list(dir *entry) (map[string]*entry, error) {
 		err = m.writeAttributes(e)
 	}
 	m.attributesDiffer = m.attributesDiffer || !equalIgnoringCR(
-		readSmallFile(filepath.Join(m.tempGit.dir, dir.name, attributes)), readSmallFile(filepath.Join(m.userGit.dir, dir.name, attributes)))
+		readSmallFile(filepath.Join(m.tempGit.dir, dir.name, attributes)),
+		readSmallFile(filepath.Join(m.userGit.dir, dir.name, attributes)))
 	return entries, err
 }
 
@@ -145,7 +146,8 @@ func (m *module) keepLineEnds(ctx context.Context, e *entry) {
 		return
 	}
 	onDisk := readSmallFile(name)
-	if committed, _ := io.ReadAll(io.NewSectionReader(e.content, 0, maxTextSize)); onDisk == nil || !equalIgnoringCR(committed, onDisk) {
+	if committed, _ := io.ReadAll(io.NewSectionReader(e.content, 0, maxTextSize)); onDisk == nil ||
+		!equalIgnoringCR(committed, onDisk) {
 		return
 	}
 	if object, _ := m.userGit.run(ctx, "hash-object", "--", e.name); strings.TrimSpace(object) == e.object {

@@ -64,7 +64,8 @@ func Unified(oldName, newName, oldText, newText string) string {
 		hunk := lines[start:end]
 		oldLines, newLines := countExcept(hunk, '+'), countExcept(hunk, '-')
 		if shown[start] {
-			out.WriteString("@@ -" + hunkRange(oldAt, oldLines) + " +" + hunkRange(newAt, newLines) + " @@\n" + strings.Join(hunk, ""))
+			out.WriteString("@@ -" + hunkRange(oldAt, oldLines) + " +" + hunkRange(newAt, newLines) + " @@\n" +
+				strings.Join(hunk, ""))
 		}
 		start, oldAt, newAt = end, oldAt+oldLines, newAt+newLines
 	}

@@ -78,7 +78,8 @@ func (m *merger) mergeList(name string, locate Locator, config, sources *yamltre
 // descend from equal earlier items.
 func (m *merger) pairItems(c, s *side) {
 	for _, p := range items.Pair(c.items, s.items) {
-		if p.Old >= 0 && p.New >= 0 && (!p.Changed || items.IdentityKey(c.items[p.Old]) == items.IdentityKey(s.items[p.New])) {
+		if p.Old >= 0 && p.New >= 0 &&
+			(!p.Changed || items.IdentityKey(c.items[p.Old]) == items.IdentityKey(s.items[p.New])) {
 			c.partner[p.Old], s.partner[p.New] = p.New, p.Old
 		}
 	}

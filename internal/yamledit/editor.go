@@ -86,8 +86,10 @@ func (e *editor) editMember(s slot, old *yamltree.Node, want member) {
 // addComments inserts at s the comments that e.added has for want, unless s already has them. That includes the
 // comments of nested values that have no line of their own. editedInPlace is false if the value of s was overwritten.
 func (e *editor) addComments(s slot, want *yamltree.Node, editedInPlace bool) {
-	bracketed := editedInPlace && inBrackets(s.Value) && !e.hasOwnLines(s.Value) || !editedInPlace && !needsBlockStyle(want)
-	e.insertComment(s, gatherComments(want, bracketed, e.added).Without(gatherComments(s.Value, bracketed, e.existing).Has))
+	bracketed := editedInPlace && inBrackets(s.Value) && !e.hasOwnLines(s.Value) ||
+		!editedInPlace && !needsBlockStyle(want)
+	existing := gatherComments(s.Value, bracketed, e.existing)
+	e.insertComment(s, gatherComments(want, bracketed, e.added).Without(existing.Has))
 }
 
 // editCollection edits a map or a list member by member. It returns false if the caller must overwrite the whole value

@@ -45,7 +45,9 @@ func (t text) slots(n *yamltree.Node) []slot {
 		out[i], at = slot{member: m, head: at, flow: flow}, m.Value.Span.End
 	}
 	if flow &&
-		!slices.ContainsFunc(out, func(s slot) bool { return !t.startsLine(s.head) || !t.nextIsOneOf(t.endWithComma(s), "#\n") }) {
+		!slices.ContainsFunc(out, func(s slot) bool {
+			return !t.startsLine(s.head) || !t.nextIsOneOf(t.endWithComma(s), "#\n")
+		}) {
 		for i := range out {
 			out[i].ownLines = true
 		}

@@ -33,9 +33,11 @@ func safeStyle(s string, prefer Style) Style {
 // safe.
 func plainSafe(s string) bool {
 	const maxLength = 1000 // readers refuse long plain keys
-	hasSyntax := startsWithAny(s, "-?:,[]{}#&*!|>'\"%@`~=< ") || strings.HasPrefix(s, "...") || strings.HasSuffix(s, " ") ||
+	hasSyntax := startsWithAny(s, "-?:,[]{}#&*!|>'\"%@`~=< ") || strings.HasPrefix(s, "...") ||
+		strings.HasSuffix(s, " ") ||
 		strings.HasSuffix(s, ":") || strings.Contains(s, ": ") || strings.Contains(s, " #") || strings.Contains(s, "<<")
-	return s != "" && len(s) <= maxLength && !hasSyntax && !strings.ContainsFunc(s, isSpecial) && !keywordLike(s) && !numberLike(s)
+	return s != "" && len(s) <= maxLength && !hasSyntax && !strings.ContainsFunc(s, isSpecial) && !keywordLike(s) &&
+		!numberLike(s)
 }
 
 // isSpecial reports whether r is a control character, invalid UTF-8, or a non-ASCII character other than a letter or a

@@ -88,7 +88,8 @@ func explainSyntaxError(f *source.File, parseErr error) diag.Diagnostic {
 		return diag.New(CodeSyntax, f.Span(at, at+len("\u00a0")), "YAML takes a no-break space (U+00A0) for a letter",
 			"replace each of them by a space")
 	}
-	if at, message := goccyError(f, errText); message != "" && (at >= start || !strings.HasPrefix(message, "mapping value")) {
+	if at, message := goccyError(f, errText); message != "" &&
+		(at >= start || !strings.HasPrefix(message, "mapping value")) {
 		start, errText = at, message+"; "+errText
 	}
 	start = len(f.Text) - len(strings.TrimLeft(f.Text[start:], " "))

@@ -16,7 +16,9 @@ func (f *finder) findRenderedBase(name string) *searchResult {
 	if r := f.renderedAt(name); r != nil {
 		assets := []*Asset{{Path: name, Sum: DataSum(r.Config), Config: f.extraConfig(*r)}}
 		got = &searchResult{kind: inFileField, named: []string{name}, assets: assets, digestAssets: assets}
-		f.configCache[name] = parsedConfig{root: r.Config, mentions: f.images[r.Cell.Image].appendMentions(nil, r.Config, nil)}
+		f.configCache[name] = parsedConfig{
+			root: r.Config, mentions: f.images[r.Cell.Image].appendMentions(nil, r.Config, nil),
+		}
 		f.baseAssets = append(f.baseAssets, assets[0])
 	}
 	f.renderedBases[name] = got

@@ -75,8 +75,9 @@ func newFinder(w *render.Workspace, b *Bundle, prefix string, o Options, plan *r
 		w: w, b: b, o: o, prefix: prefix, report: &diag.Report{}, outputs: map[string]bool{".": false},
 		images: map[*render.Image]*image{}, imageDirs: map[string]bool{}, searchedDirs: map[string]bool{},
 		assetCache: map[string]*Asset{}, baseLinks: map[string]*Asset{}, statCache: map[string]fs.FileInfo{},
-		dirCache: map[string][]fs.DirEntry{}, scriptCache: map[string][]ic.ScriptPath{}, configCache: map[string]parsedConfig{},
-		configAt: w.ConfigAt(), renderedBases: map[string]*searchResult{},
+		dirCache: map[string][]fs.DirEntry{}, scriptCache: map[string][]ic.ScriptPath{},
+		configCache: map[string]parsedConfig{},
+		configAt:    w.ConfigAt(), renderedBases: map[string]*searchResult{},
 	}
 	f.producers = newProducerIndex(f)
 	f.findOutputs(plan)

@@ -117,8 +117,8 @@ func (g *graph) parentConfig(r *render.Rendering, plan *render.Plan) *Config {
 		return c
 	}
 	if g.parentFinder == nil {
-		g.parentFinder = newFinder(g.w, &Bundle{Dir: g.b.Dir, FS: g.b.FS, Sources: g.b.Sources, root: g.b.root}, g.prefix, g.o,
-			plan)
+		separate := &Bundle{Dir: g.b.Dir, FS: g.b.FS, Sources: g.b.Sources, root: g.b.root}
+		g.parentFinder = newFinder(g.w, separate, g.prefix, g.o, plan)
 		g.parentFinder.producers = g.producers
 	}
 	c := g.parentFinder.extraConfig(*r)
@@ -160,7 +160,8 @@ func (g *graph) lookupSlug(c *Config, ref parentRef, slug string) []*render.Rend
 		g.reportNoParent(c, ref, "the base `"+slug+"` is not a cell",
 			diag.Suggest(slug, slices.Sorted(maps.Keys(img.bySlug)), "write a whole slug; `tailor slugs` lists them"))
 	default:
-		g.reportNoParent(c, ref, "the image of the base `"+slug+"` has errors", "`tailor validate "+matrix.Image(slug)+"` shows them")
+		g.reportNoParent(c, ref, "the image of the base `"+slug+"` has errors",
+			"`tailor validate "+matrix.Image(slug)+"` shows them")
 	}
 	return nil
 }

@@ -73,7 +73,9 @@ func (img *image) listedExcept(named []*searchResult) *searchResult {
 			excluded.add(got)
 		}
 		excluded.sort()
-		img.listedCache[string(key)] = &searchResult{digestAssets: slices.DeleteFunc(slices.Clone(img.listed.digestAssets), excluded.has)}
+		img.listedCache[string(key)] = &searchResult{
+			digestAssets: slices.DeleteFunc(slices.Clone(img.listed.digestAssets), excluded.has),
+		}
 	}
 	return img.listedCache[string(key)]
 }

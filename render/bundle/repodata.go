@@ -26,15 +26,20 @@ func (in *inputs) dropRepoData(dir string) {
 // itself if there are none, or if the request names `repodata` explicitly. Results are cached.
 func (f *searchResult) withoutRepoData(dir string) *searchResult {
 	isInside := func(a *Asset) bool { return strings.HasPrefix(a.Path, dir) }
-	i, _ := slices.BinarySearchFunc(f.digestAssets, dir, func(a *Asset, dir string) int { return strings.Compare(a.Path, dir) })
-	if i == len(f.digestAssets) || !isInside(f.digestAssets[i]) || slices.Contains(strings.Split(f.value, "/"), ic.RepoData) {
+	i, _ := slices.BinarySearchFunc(f.digestAssets, dir, func(a *Asset, dir string) int {
+		return strings.Compare(a.Path, dir)
+	})
+	if i == len(f.digestAssets) || !isInside(f.digestAssets[i]) ||
+		slices.Contains(strings.Split(f.value, "/"), ic.RepoData) {
 		return f
 	}
 	if f.repoDataCache == nil {
 		f.repoDataCache = map[string]*searchResult{}
 	}
 	if f.repoDataCache[dir] == nil {
-		f.repoDataCache[dir] = &searchResult{value: f.value, digestAssets: slices.DeleteFunc(slices.Clone(f.digestAssets), isInside)}
+		f.repoDataCache[dir] = &searchResult{
+			value: f.value, digestAssets: slices.DeleteFunc(slices.Clone(f.digestAssets), isInside),
+		}
 	}
 	return f.repoDataCache[dir]
 }

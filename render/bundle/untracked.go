@@ -78,7 +78,8 @@ func (r request) mayMatch(name, glob string) bool {
 		return layout.Covers([]string{name}, path.Join(dir, rest))
 	}
 	requestDir, _ := doublestar.SplitPattern(name)
-	return layout.Covers([]string{name}, dir) || r.isPattern() && (requestDir == dir || layout.Covers([]string{name}, glob))
+	return layout.Covers([]string{name}, dir) ||
+		r.isPattern() && (requestDir == dir || layout.Covers([]string{name}, glob))
 }
 
 // addGenerated records name as a generated [Untracked] path, with the given Glob and Optional.
@@ -99,7 +100,8 @@ func (s *search) noteGlob(r request, glob string) {
 	case !s.img.isWithin(dir):
 		s.addGenerated(dir, "", true)
 	case s.kind.isCopied() && !slices.ContainsFunc(s.assets, func(a *Asset) bool { return a.Optional }):
-		s.noteBadCopy(render.CodeLateFiles, r.value, "matches no generated file yet, and a build will not look for later ones",
+		s.noteBadCopy(render.CodeLateFiles, r.value,
+			"matches no generated file yet, and a build will not look for later ones",
 			"generate them into a directory of their own, or before `tailor render`")
 	}
 }

@@ -30,7 +30,8 @@ type AbsorbOptions struct {
 	OutputDir string
 	// DryRun writes nothing. The summary then ends with the diff of the sources.
 	DryRun bool
-	// Force lets the Files win where their sources have changed the same value, or where that is not known.
+	// Force lets Files override their sources where both have changed the same value, or where that cannot be
+	// determined.
 	Force bool
 }
 
@@ -50,7 +51,7 @@ func (r *run) absorb(o AbsorbOptions) error {
 	if err := r.beginEdit(o.DryRun); err != nil {
 		return err
 	}
-	export, err := r.judgeExport(o)
+	export, err := r.reviewExport(o)
 	if err != nil {
 		return err
 	}
@@ -66,7 +67,7 @@ func (r *run) absorb(o AbsorbOptions) error {
 	if _, err := r.renderExport(o, result); err != nil {
 		return err
 	}
-	if r.report.Add(savedMeanwhile(choice.Files)...); r.failed() {
+	if r.report.Add(checkUnmodified(choice.Files)...); r.failed() {
 		return errReported
 	}
 	r.suggestForRemaining(o, choice)
@@ -76,8 +77,9 @@ func (r *run) absorb(o AbsorbOptions) error {
 	return r.writeConfigs(o, choice)
 }
 
-// judgeExport renders the sources as they are, and finds out who has changed each exported config.
-func (r *run) judgeExport(o AbsorbOptions) (export absorb.Export, _ error) {
+// reviewExport renders the current sources, and determines for each exported config whether the file, its sources or
+// both have changed.
+func (r *run) reviewExport(o AbsorbOptions) (export absorb.Export, _ error) {
 	w, err := r.renderExport(o, nil)
 	if err != nil {
 		return export, err
@@ -91,8 +93,8 @@ func (r *run) judgeExport(o AbsorbOptions) (export absorb.Export, _ error) {
 	return absorb.Export{Workspace: w, Dir: r.want.Dir, Drifts: r.changes.Drifts(), Review: r.review, Force: o.Force}, nil
 }
 
-// addUnchanged adds what the manifest must learn although this run has not absorbed it: the configs that agree with
-// their sources, which a killed run may have absorbed, and the deleted ones whose cells are gone already.
+// addUnchanged adds to choice and result what the manifest must record although this run did not absorb it: the configs
+// that match their sources, which a killed run may have absorbed, and the deleted configs whose cells are already gone.
 func addUnchanged(export absorb.Export, choice *absorb.Choice, result *absorb.Result) {
 	for _, d := range export.Drifts {
 		if d.State == output.InSync {
@@ -157,8 +159,8 @@ func addSkipped(plan *render.Plan, files []render.Arg) {
 	}
 }
 
-// savedMeanwhile reports configs that are no longer as they were read.
-func savedMeanwhile(files []absorb.File) (faults []diag.Diagnostic) {
+// checkUnmodified returns an error diagnostic for each of files whose content has changed since it was read.
+func checkUnmodified(files []absorb.File) (faults []diag.Diagnostic) {
 	for _, f := range files {
 		if text, _ := os.ReadFile(f.Path); !bytes.Equal(text, f.Text) {
 			faults = append(faults, diag.New(changeset.CodeUneditable, source.NewOutputPath(f.Path).Whole(),
@@ -168,8 +170,8 @@ func savedMeanwhile(files []absorb.File) (faults []diag.Diagnostic) {
 	return faults
 }
 
-// writeSources writes the sources. If git may have misled the verdict, or with Force, it first keeps a backup of each
-// file that loses a line which no commit has.
+// writeSources commits r.sources. With Force, or in a git checkout, where git may have confused the review of who
+// changed what, it first backs up each file that would lose a line which HEAD does not have.
 func (r *run) writeSources(o AbsorbOptions, result *absorb.Result) error {
 	var text strings.Builder
 	text.WriteString(cmp.Or(result.Text, "nothing to absorb\n"))
@@ -188,7 +190,8 @@ func (r *run) writeSources(o AbsorbOptions, result *absorb.Result) error {
 	return r.commit(o.DryRun, text.String())
 }
 
-// writeConfigs gives the absorbed configs the changes of their sources, and records that both sides agree.
+// writeConfigs updates the absorbed configs with the changes made in their sources, and records that configs and
+// sources are in sync.
 func (r *run) writeConfigs(o AbsorbOptions, c absorb.Choice) error {
 	r.review.SourcesWritten(c.Merged)
 	if o.DryRun {

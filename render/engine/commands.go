@@ -27,7 +27,8 @@ type CommandOptions struct {
 	Program string
 	// Extra are arguments for every call. The names of each cell, such as `${arch}`, are filled in.
 	Extra []render.Arg
-	// Arch is the architecture as which Program runs Image Customizer, or "" if the user has not said that.
+	// Arch is the architecture that Image Customizer runs as when Program starts it, or "" if the user has not
+	// specified one.
 	Arch string
 }
 

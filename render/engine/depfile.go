@@ -66,7 +66,9 @@ func (r *run) prerequisites(written []string) []string {
 // have been read before the change, so the stamp must then be older. written are the directories that the run changed.
 func (r *run) stampTime(prerequisites, written []string) time.Time {
 	for _, name := range prerequisites {
-		isOwn := r.bundle.Overlaps || slices.ContainsFunc(written, func(dir string) bool { return relpath.IsWithin(dir, name) })
+		isOwn := r.bundle.Overlaps || slices.ContainsFunc(written, func(dir string) bool {
+			return relpath.IsWithin(dir, name)
+		})
 		if info, err := os.Stat(name); err == nil && info.ModTime().After(r.start) && (!isOwn || !info.IsDir()) {
 			return r.start
 		}

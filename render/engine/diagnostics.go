@@ -12,7 +12,7 @@ import (
 // Diagnostics are the errors and warnings of a call. The zero value has none.
 type Diagnostics struct {
 	parts []diag.Part // one for each workspace
-	ended error       // of the context, if that stopped the call
+	ended error       // the error of the context, if that stopped the call
 }
 
 // All returns the errors and warnings, sorted by place.
@@ -38,8 +38,8 @@ func (d Diagnostics) Err() error {
 	return d.ended
 }
 
-// Print writes the diagnostics and then some more, with paths from the current directory. style says the format, the
-// colors and how many are printed.
+// Print writes the diagnostics to w, followed by more, with paths relative to the current directory. style sets the
+// format, the colors and how many are printed.
 func (d Diagnostics) Print(w io.Writer, style diag.Printer, more ...diag.Diagnostic) error {
 	parts := append(slices.Clone(d.parts), diag.Part{List: more})
 	for i, part := range parts {

@@ -36,7 +36,7 @@ func (r *run) refuseSet() {
 	}
 }
 
-// beginEdit is beginEditAt for the workspace of the options.
+// beginEdit rejects --set, finds the workspace of the options, and calls beginEditAt.
 func (r *run) beginEdit(dryRun bool) error {
 	if r.refuseSet(); r.failed() {
 		return errReported
@@ -92,8 +92,8 @@ func (r *run) suggestNext(suggestions ...[]string) {
 	}
 }
 
-// finishEdit is [finish] for a command that changes sources. err may join several diagnostics. They are made to quote
-// the files on the disk, not the texts that were never written.
+// finishEdit is like [finish], for a command that changes sources. err may join several diagnostics. Their locations
+// are translated to the files on disk, so that they do not quote text that was never written.
 func (r *run) finishEdit(err error) (*Summary, Diagnostics) {
 	if r.sources != nil {
 		var faults []diag.Diagnostic

@@ -50,7 +50,7 @@ type Options struct {
 	Origin source.Span
 	// Progress, if set, says how far the call is.
 	Progress *Progress
-	// Notify, if set, gets remarks that are no problems, such as that the call waits for another one.
+	// Notify, if set, receives informational messages, such as that the call is waiting for another one.
 	Notify func(remark string)
 	// Set overrides params of the workspace. Each is `NAME=VALUE`. [Export] and the calls that change sources refuse it.
 	Set []render.Arg
@@ -59,7 +59,7 @@ type Options struct {
 // Progress says how far a call is. Another goroutine may call its method Now at any time.
 type Progress = work.Progress
 
-// Word makes an option of a text. Diagnostics about the option show the text.
+// Word returns text as the value of an option. Diagnostics about the option quote the text.
 func Word(text string) render.Arg {
 	return render.Arg{Value: text, Span: source.NewCommandLine(text).Whole()}
 }

@@ -21,7 +21,7 @@ import (
 	"tailor/render/output"
 )
 
-// Export is [Render] for configs that are committed: it writes them without other files, by default each beside its
+// Export is like [Render], for configs that are committed. It writes only the configs, by default each next to its
 // image.yaml.
 func Export(ctx context.Context, o Options, options RenderOptions) (*Rendered, Diagnostics) {
 	r := newRun(ctx, o)
@@ -150,7 +150,7 @@ func (r *run) noteUnabsorbedEdits() error {
 	return nil
 }
 
-// noteEdits is noteUnabsorbedEdits for n configs of w, which config returns by their index.
+// noteEdits is like noteUnabsorbedEdits, for n configs of w. config returns the one at an index.
 func (r *run) noteEdits(w *render.Workspace, n int, config func(int) *bundle.Config) {
 	if len(r.Set) > 0 { // the configs differ from the exported ones anyway
 		return

@@ -8,6 +8,6 @@ func WatchFault(dir string, err error) error { return watchFault(dir, err) }
 // Ignores reports whether --watch ignores news of a path, when a round in the workspace /ws has written to /ws/out and
 // read some files.
 func Ignores(path string, known ...string) bool {
-	v := watching{root: "/ws", out: "/ws/out", sources: slices.Sorted(slices.Values(known))}
+	v := watchState{root: "/ws", out: "/ws/out", sources: slices.Sorted(slices.Values(known))}
 	return v.ignores(path)
 }

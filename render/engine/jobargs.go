@@ -30,7 +30,8 @@ func (r *run) jobFlags() string {
 	return strings.TrimSpace(strings.Join(flags, " "))
 }
 
-// warnOfQuotes warns if the path of the workspace keeps the arguments of jobs from being split at blanks.
+// warnOfQuotes warns if the path of the workspace needs shell quoting, because the arguments of a job can then not be
+// split at blanks.
 func (r *run) warnOfQuotes() {
 	if strings.Contains(r.workspaceFlag(), "'") {
 		r.report.Add(diag.Warn(render.CodeQuotedArgs, r.Workspace.Span,
@@ -39,8 +40,8 @@ func (r *run) warnOfQuotes() {
 	}
 }
 
-// argsToSelect returns arguments that select exactly some cells of one architecture, and need no history. isAll says that
-// these are all cells of the run.
+// argsToSelect returns arguments that select exactly cells and need no git history; ok is false if it finds none. cells
+// are all cells of the run if isAll is true, and otherwise have one architecture.
 func (r *run) argsToSelect(cells []jobs.Job, isAll bool) (args string, ok bool) {
 	typed := r.Selection()
 	if isAll && !typed.Partial {

@@ -39,7 +39,7 @@ func (r *run) list() ([]ImageInfo, error) {
 	return infosOf(r.workspace, cells), nil
 }
 
-// infosOf describes the images that are keys of cells, each with that number of cells.
+// infosOf describes the images of w that are keys of the map cells, whose values are the numbers of cells to report.
 func infosOf(w *render.Workspace, cells map[*render.Image]int) []ImageInfo {
 	images := []ImageInfo{}
 	for _, img := range w.Images {

@@ -49,7 +49,7 @@ type run struct {
 	calls      *CallList
 	review     *exported.Review // nil unless the configs are exported ones
 	changes    *output.Changes
-	objections []diag.Diagnostic // to changes
+	objections []diag.Diagnostic // reasons why changes cannot be applied
 	rendered   *Rendered
 
 	// Only for the commands that change sources.

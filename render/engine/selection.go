@@ -50,8 +50,8 @@ func (r *run) keepShard() {
 	}
 }
 
-// keepArch removes the cells of other architectures than r.onlyArch from the plan, unless the selection names them or has
-// a condition on `arch`.
+// keepArch removes the cells of other architectures than r.onlyArch from the plan, unless the selection names them or
+// has a condition on `arch`.
 func (r *run) keepArch() {
 	if r.onlyArch == "" {
 		return

@@ -57,9 +57,9 @@ func (r *run) planCells() error {
 
 // merge merges the `config` of each cell, on all processors.
 //
-// Three other jobs are fused into it, so that the tree of a config can be dropped as soon as it is merged: the plan runs
-// the rules of `checks:`, the linter records what each directive did, and the collector prints the config and notes the
-// paths in it. check and findFiles complete the last two.
+// Three other jobs are fused into it, so that the tree of a config can be dropped as soon as it is merged: the plan
+// runs the rules of `checks:`, the linter records what each directive did, and the collector prints the config and
+// notes the paths in it. check and findFiles complete the last two.
 func (r *run) merge() (err error) {
 	r.linter = lint.New(r.workspace, r.plan)
 	r.plan.CheckFiles(r.bundleOptions.Flat)

@@ -38,12 +38,12 @@ type Round struct {
 	Lost             bool
 }
 
-// watching is what the last rendering without errors read and wrote. The paths are absolute.
-type watching struct {
+// watchState is what the last rendering without errors read and wrote. The paths are absolute.
+type watchState struct {
 	root      string          // of the workspace
 	sources   []string        // sorted
-	assetDirs map[string]bool // where each new file may count, also a hidden one
-	out       string          // the output directory; "" if it has sources
+	assetDirs map[string]bool // directories in which any new file may be an input, even a hidden one
+	out       string          // the output directory, whose events are ignored; "" if it contains inputs
 }
 
 // Watch calls [Render], and again after each burst of changes, and hands each round to see. It ends with ctx, after an
@@ -52,7 +52,7 @@ func Watch(ctx context.Context, o Options, options RenderOptions, see func(Round
 	r := newRun(ctx, o)
 	place, err := load.FindAround(r.Workspace, &r.printer)
 	if err == nil {
-		if err = r.watch(&watching{root: place.Dir}, options, see); err != nil {
+		if err = r.watch(&watchState{root: place.Dir}, options, see); err != nil {
 			err = watchFault(place.Dir, err)
 		}
 	}
@@ -61,7 +61,7 @@ func Watch(ctx context.Context, o Options, options RenderOptions, see func(Round
 }
 
 // watch renders after each burst of changes. The error is that of the context, or says what cannot be watched.
-func (r *run) watch(v *watching, options RenderOptions, see func(Round)) error {
+func (r *run) watch(v *watchState, options RenderOptions, see func(Round)) error {
 	ctx := r.ctx
 	w, err := watch.New(v.ignores)
 	if err != nil {
@@ -83,7 +83,7 @@ func (r *run) watch(v *watching, options RenderOptions, see func(Round)) error {
 		if ctx.Err() != nil || r.failed() {
 			return ctx.Err()
 		}
-		if err := v.follow(w, round.Rendered); err != nil {
+		if err := v.updateWatches(w, round.Rendered); err != nil {
 			return err
 		}
 		round.Sources = sourcesIn(burst, slices.Concat(v.sources, before))
@@ -97,12 +97,12 @@ func (r *run) watch(v *watching, options RenderOptions, see func(Round)) error {
 	}
 }
 
-// follow watches what a rendering read, or the one before if it is nil. Some sources are hidden, or outside of the
-// workspace.
-func (v *watching) follow(w *watch.Watcher, r *Rendered) error {
+// updateWatches makes w watch the directories of the inputs of r, and not its output directory. If r is nil, it uses
+// those of the last successful rendering. This is needed because some sources are hidden, or outside the workspace.
+func (v *watchState) updateWatches(w *watch.Watcher, r *Rendered) error {
 	if r != nil {
 		v.out = ""
-		v.remember(r.inputs)
+		v.recordInputs(r.inputs)
 		if !r.overlaps {
 			v.out, _ = filepath.Abs(r.Dir)
 		}
@@ -123,8 +123,9 @@ func (v *watching) follow(w *watch.Watcher, r *Rendered) error {
 	return nil
 }
 
-// remember keeps the inputs of a rendering. An edit of what a link leads to has no event at the link.
-func (v *watching) remember(in inputs) {
+// recordInputs stores the inputs of a rendering. It adds the target of each symbolic link, because editing the target
+// raises no event for the link.
+func (v *watchState) recordInputs(in inputs) {
 	v.sources, v.assetDirs = slices.Clone(in.files), map[string]bool{}
 	for _, name := range in.files {
 		if _, err := os.Readlink(name); err == nil {
@@ -160,9 +161,9 @@ func sourcesIn(burst watch.Burst, sources []string) []string {
 	})
 }
 
-// ignores reports whether a change of a path does not count: in the output directory, of hidden files, and of temporary
-// files of editors.
-func (v *watching) ignores(name string) bool {
+// ignores reports whether a change to the path name must not trigger a rendering: it is in the output directory,
+// hidden, or a temporary file of an editor. Sources and the journal are never ignored.
+func (v *watchState) ignores(name string) bool {
 	if _, isSource := slices.BinarySearch(v.sources, name); isSource || name == filepath.Join(v.root, changeset.Journal) {
 		return false
 	}

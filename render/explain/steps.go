@@ -56,7 +56,8 @@ func (s *Story) details() string {
 		return text
 	}
 	for _, g := range s.Gone {
-		removedRows = append(removedRows, []string{"", g.String() + reasonSuffix(g.Reason), "by " + g.By.String() + reasonSuffix(g.ByReason)})
+		removedRows = append(removedRows,
+			[]string{"", g.String() + reasonSuffix(g.Reason), "by " + g.By.String() + reasonSuffix(g.ByReason)})
 	}
 	maxWidth := remainingWidth(removedRows)
 	for i, g := range s.Gone {

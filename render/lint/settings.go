@@ -54,7 +54,9 @@ func (o *outline) matchesPolicy(p directives.Policy) bool {
 		}
 		return o.hasKindFor(pattern.General(), p)
 	}
-	return slices.ContainsFunc(o.paths, func(path yamltree.Path) bool { return pattern.Covers(path) && o.hasKindFor(path, p) })
+	return slices.ContainsFunc(o.paths, func(path yamltree.Path) bool {
+		return pattern.Covers(path) && o.hasKindFor(path, p)
+	})
 }
 
 // hasKindFor reports whether path has a value of the kind that p controls: a list for a list policy, a scalar for a

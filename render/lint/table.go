@@ -92,7 +92,8 @@ func sourceLints() []lint {
 		{
 			codes: codes(render.CodeJoinedKey, render.CodeJoinedItem, render.CodeSplitValue, render.CodeNoValue,
 				render.CodeEditInItem),
-			doc: "what YAML reads in another way than its author", merge: (*Linter).recordNullOverride, value: (*Linter).checkSyntax,
+			doc: "what YAML reads in another way than its author", merge: (*Linter).recordNullOverride,
+			value: (*Linter).checkSyntax,
 		},
 		{
 			codes: codes(render.CodeForeignOperator), doc: "a text that was meant as a directive",

@@ -86,7 +86,8 @@ func (l *Linter) checkShadowedEdit(s docValue) bool {
 		return false
 	}
 	l.deferWarning(warning(render.CodeNoTarget,
-		"this `"+s.node.Entries[0].Key.Name+"` meets nothing: the items from "+l.shadowedSource(s)+" are replaced, not edited",
+		"this `"+s.node.Entries[0].Key.Name+"` meets nothing: the items from "+l.shadowedSource(s)+
+			" are replaced, not edited",
 		"write a plain list with all the items that you want", s.node.Label("")))
 	return true
 }

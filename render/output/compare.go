@@ -219,6 +219,7 @@ func (c *comparison) buildNextManifest(ctx context.Context) {
 	c.nextFiles = append(slices.DeleteFunc(c.wanted, func(ch *Change) bool { return ch.keepExisting }), c.nextFiles...)
 	slices.SortFunc(c.nextFiles, byPath)
 	c.nextFiles = slices.CompactFunc(c.nextFiles, func(a, b *Change) bool { return a.Path == b.Path })
-	c.upToDate = !c.changesFiles && (c.prevMatches && len(c.nextFiles) == all || len(c.nextFiles) == 0 && c.prevSum == "" && !c.prevDamaged ||
-		c.matchesPrevious(ctx, c.nextFiles) || c.isPreviousReformatted(ctx))
+	c.upToDate = !c.changesFiles &&
+		(c.prevMatches && len(c.nextFiles) == all || len(c.nextFiles) == 0 && c.prevSum == "" && !c.prevDamaged ||
+			c.matchesPrevious(ctx, c.nextFiles) || c.isPreviousReformatted(ctx))
 }

@@ -119,7 +119,8 @@ func blockedPathFault(dir, name string, err error) diag.Diagnostic {
 	if !errors.Is(err, errIsGit) {
 		help = "move it away, or " + help
 	}
-	return pathFault(CodeInTheWay, dir, name, "cannot write `"+filepath.Join(dir, name)+"`: "+writeErrorReason(dir, name, err), help)
+	return pathFault(CodeInTheWay, dir, name,
+		"cannot write `"+filepath.Join(dir, name)+"`: "+writeErrorReason(dir, name, err), help)
 }
 
 // writeErrorReason explains err, a failure to write the file name in dir. It detects a dangling symbolic link, and

@@ -174,7 +174,9 @@ func (c *comparison) isPathReused(e bundle.Entry, existing existingFile) bool {
 // is written. err is the error of inspectPath for name.
 func (c *comparison) willBeRemoved(name string, err error) bool {
 	if errors.Is(err, syscall.ENOTDIR) {
-		for name = path.Dir(name); errors.Is(c.inspectPath(name, bundle.KindAsset).err, syscall.ENOTDIR); name = path.Dir(name) {
+		name = path.Dir(name)
+		for errors.Is(c.inspectPath(name, bundle.KindAsset).err, syscall.ENOTDIR) {
+			name = path.Dir(name)
 		}
 		return c.toRemove[name]
 	}

@@ -14,7 +14,7 @@ import (
 )
 
 // CodeThere is a new file that exists already.
-const CodeThere = changeset.CodeThere
+const CodeThere = changeset.CodeExists
 
 // Dir is a directory with new and edited files.
 type Dir struct {

@@ -33,7 +33,7 @@ var workloads = []workload{
 		"image.yaml": boards + "config:\n  os:\n    additionalFiles:\n      - { source: f#, destination: /f# }\n",
 		"f#":         "#\n",
 	}},
-	// placement.draft.placeRuns
+	// placement.Draft.placeRuns
 	{"absorb", "absorb --dry-run -o . a_p_amd64_cosi.yaml", 0, 300, map[string]string{
 		"image.yaml":          fourCells + "config: { os: { packages: { install: [first] } } }\n",
 		"a_p_amd64_cosi.yaml": "os:\n  packages:\n    install:\n      - first\n      - package#\n",

@@ -74,7 +74,9 @@ func written(t *testing.T) map[string]string {
 	t.Helper()
 	dir := t.TempDir()
 	hooks := readConfig(t).Before.Hooks
-	i := slices.IndexFunc(hooks, func(hook string) bool { return strings.HasPrefix(hook, "go run ./internal/dev/release release ") })
+	i := slices.IndexFunc(hooks, func(hook string) bool {
+		return strings.HasPrefix(hook, "go run ./internal/dev/release release ")
+	})
 	if i < 0 {
 		t.Fatalf("no hook writes release/: %q", hooks)
 	}

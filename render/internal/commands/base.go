@@ -18,8 +18,8 @@ const baseHelp = "write `base:` with one of `path: FILE`, `ref: SLOT`, `cell: SL
 // addBaseFlags adds the flags for the base image. A flag after `--` takes precedence over `base`, and `base` over
 // `input.image` in the config.
 func (c *callBuilder) addBaseFlags() {
-	n := cmp.Or(getNonNull(c.Base, "path"), getNonNull(c.Base, "ref"), getNonNull(c.Base, "oci"), getNonNull(c.Base, "azureLinux"),
-		getNonNull(c.Base, "cell"))
+	n := cmp.Or(getNonNull(c.Base, "path"), getNonNull(c.Base, "ref"), getNonNull(c.Base, "oci"),
+		getNonNull(c.Base, "azureLinux"), getNonNull(c.Base, "cell"))
 	base, file := c.Cell.ResolvedBase(), c.findExtraFlag(ic.FlagImageFile)
 	switch {
 	case !c.op.Accepts(ic.FlagImageFile):
@@ -30,7 +30,8 @@ func (c *callBuilder) addBaseFlags() {
 		c.call.base, c.baseAt = argPath(file.value), file.at
 		c.bases.add(file.value, c.Cell.Arch, &yamltree.Node{Span: file.at.Span})
 	case c.findExtraFlag(ic.FlagImage) != nil:
-		c.addImageCache(yamltree.NewString(c.findExtraFlag(ic.FlagImage).value, yamltree.Plain, c.findExtraFlag(ic.FlagImage).at.Span))
+		c.addImageCache(yamltree.NewString(c.findExtraFlag(ic.FlagImage).value, yamltree.Plain,
+			c.findExtraFlag(ic.FlagImage).at.Span))
 	case c.parent != nil:
 		c.addParentBase()
 	case base.Path != "":
@@ -102,7 +103,8 @@ func (c *callBuilder) addBaseFromConfig() {
 		c.addImageCache() // a base config may name a registry
 		c.call.pullsHostArch = false
 	} else {
-		c.reportMissing(ic.CodeNoBase, labelOf(cmp.Or(c.Base, c.Cell.Image.Node().Get("name"))), "the cell has no base", baseHelp)
+		c.reportMissing(ic.CodeNoBase, labelOf(cmp.Or(c.Base, c.Cell.Image.Node().Get("name"))), "the cell has no base",
+			baseHelp)
 	}
 }
 

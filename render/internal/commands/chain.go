@@ -36,7 +36,9 @@ func (c configChain) get(field ic.Field) *yamltree.Node {
 
 // lacksPreview reports whether it is certain that no config of c enables the preview feature.
 func (c configChain) lacksPreview(preview string) bool {
-	return !c.incomplete && !slices.ContainsFunc(c.configs, func(f configFile) bool { return ic.EnablesPreview(f.root, preview) })
+	return !c.incomplete && !slices.ContainsFunc(c.configs, func(f configFile) bool {
+		return ic.EnablesPreview(f.root, preview)
+	})
 }
 
 // newConfigChain returns a chain that has only the config of r, without its base configs.

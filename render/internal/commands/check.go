@@ -91,7 +91,8 @@ func (c *callBuilder) checkFlags() {
 		switch needs := "`operation: " + c.op.Name + "` needs "; {
 		case c.findExtraFlag(name) != nil:
 		case name == ic.FlagDistroVersion:
-			c.reportMissing(ic.CodeArgument, c.operationLabel(), needs+"`"+name+"`", "write `"+name+" 3.0`, or your version, after `--`")
+			c.reportMissing(ic.CodeArgument, c.operationLabel(), needs+"`"+name+"`",
+				"write `"+name+" 3.0`, or your version, after `--`")
 		case name != ic.FlagRPMSource:
 			c.reportMissing(ic.CodeArgument, c.operationLabel(), needs+"`"+name+"`", "end the command with `-- "+name+" DIR`")
 		case len(c.RPMSources.List()) == 0:

@@ -16,7 +16,8 @@ func (c *callBuilder) checkConfig() {
 	c.checkStorage()
 	for _, group := range c.op.Needs {
 		if !slices.ContainsFunc(group, func(f ic.Field) bool { return c.chain.get(f) != nil }) && !c.chain.incomplete {
-			c.warn(ic.CodeConfig, c.operationLabel(), "`operation: "+c.op.Name+"` needs `"+string(group[0])+"`", "add it to `config`")
+			c.warn(ic.CodeConfig, c.operationLabel(), "`operation: "+c.op.Name+"` needs `"+string(group[0])+"`",
+				"add it to `config`")
 		}
 	}
 	for _, field := range c.op.Refuses {

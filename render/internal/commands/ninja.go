@@ -41,7 +41,8 @@ func (l *List) printNinja(w io.Writer) {
 	const continuation = " $\n    "
 	scriptFile := escapePath(argPath(l.options.Images, doneDir, "."+scriptName))
 	fmt.Fprintln(w, header)
-	fmt.Fprintf(w, ninjaRules, strings.ReplaceAll(escapeText(strings.TrimSpace(script)), "\n", "'"+continuation+"'"), scriptFile)
+	fmt.Fprintf(w, ninjaRules, strings.ReplaceAll(escapeText(strings.TrimSpace(script)), "\n", "'"+continuation+"'"),
+		scriptFile)
 	fmt.Fprintf(w, "\nbuild %s: phony %s\n", allTarget, strings.Join(matrix.Arches, " "))
 	for _, arch := range matrix.Arches {
 		fmt.Fprintf(w, "build %s: phony%s\n", arch, l.slugsOf(arch, continuation))
@@ -50,7 +51,8 @@ func (l *List) printNinja(w io.Writer) {
 	for _, c := range l.Calls {
 		stampsByPath[c.Output] = "built"
 		record := argPath(l.options.Images, doneDir, c.Slug)
-		fmt.Fprintf(w, "\nbuild %s | %s:%stailor_image %s", escapePath(c.Output), escapePath(record), continuation, scriptFile)
+		fmt.Fprintf(w, "\nbuild %s | %s:%stailor_image %s", escapePath(c.Output), escapePath(record), continuation,
+			scriptFile)
 		for i, name := range c.ninjaInputs(usersOutputs) {
 			if i == 0 {
 				fmt.Fprint(w, " |")

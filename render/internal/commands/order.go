@@ -16,8 +16,9 @@ func (p *Planner) checkParents(c *bundle.Config, report *diag.Report) {
 	for _, parent := range c.Parents {
 		slug, format := parent.Output.Slug, parent.Output.Format
 		if parent.IsBase && !slices.Contains(ic.InputFormats, format) {
-			report.AddIn(c.Output.Slug, newWarning(ic.CodeFormat, parent.At, "an image in the format `"+format+"` cannot be a base",
-				"give `"+parent.Cell.Image.Name+"` an output in "+diag.Either(ic.InputFormats)+", and name that slug"))
+			report.AddIn(c.Output.Slug,
+				newWarning(ic.CodeFormat, parent.At, "an image in the format `"+format+"` cannot be a base",
+					"give `"+parent.Cell.Image.Name+"` an output in "+diag.Either(ic.InputFormats)+", and name that slug"))
 		}
 		if parent.Cell.Arch != c.Cell.Arch && parent.IsBase {
 			report.AddIn(c.Output.Slug, newWarning(ic.CodeArgument, parent.At,
@@ -67,7 +68,8 @@ func (p *Planner) sortParentsFirst(drafts []*draft, report *diag.Report) []*draf
 // because of this `--images-dir`. Other commands do not have that flag, so the graph of parents lacks this edge.
 // producer may be nil.
 func (d *draft) addImplicitParent(producer *draft, report *diag.Report) {
-	if producer == nil || slices.Contains(d.call.Parents, producer.call.Slug) || !samePath(producer.call.Output, d.call.base) {
+	if producer == nil || slices.Contains(d.call.Parents, producer.call.Slug) ||
+		!samePath(producer.call.Output, d.call.base) {
 		return
 	}
 	// make matches paths by their text

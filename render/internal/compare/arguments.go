@@ -19,26 +19,28 @@ import (
 	"tailor/render/internal/problem"
 )
 
-// words sorts the names on the line of `tailor diff` and `tailor affected` that select no cells.
-type words struct {
+// positionalArgs classifies the positional arguments of `tailor diff` and `tailor affected`, which may be revisions,
+// directories and files as well as images and cells.
+type positionalArgs struct {
 	sides   []render.Arg // revisions, ranges of them, and directories of other workspaces
 	files   []string     // paths from the root of the workspace, also of directories in it
-	unknown []render.Arg // these stay on the line: the other workspace may have an image of that name
-	slugs   int          // how many stay on the line
+	unknown []render.Arg // kept in the selection: the other workspace may have an image of that name
+	slugs   int          // number of slugs left in the selection
 
-	takesFiles bool
-	fileWords  []render.Arg // files as they were typed
-	refs       []string     // branches and tags, if there are unknown words
+	takesFiles bool         // the command accepts files as arguments
+	fileArgs   []render.Arg // files as they were typed
+	refs       []string     // branches and tags to suggest, if there are unknown arguments
 }
 
-// sortWords takes the names that select nothing from the line. With --from or --to all names select.
-func (s *Comparison) sortWords(ctx context.Context, c Range, takesFiles bool) words {
-	out := words{takesFiles: takesFiles}
+// classifyArgs removes the revisions, directories and files from s.Selection.Names and returns them. If c names a side,
+// with --from or --to, all names stay in the selection.
+func (s *Comparison) classifyArgs(ctx context.Context, c Range, takesFiles bool) positionalArgs {
+	out := positionalArgs{takesFiles: takesFiles}
 	if c.From.Value+c.To.Value != "" || len(s.Selection.Names) == 0 {
 		return out
 	}
 	place, err := load.FindAround(s.Workspace, s.Printer)
-	if err != nil { // as is reported later, unless both sides are other workspaces
+	if err != nil { // the error is reported later, unless both sides are other workspaces
 		out.sides, s.Selection.Names = s.Selection.Names, nil
 		return out
 	}
@@ -49,7 +51,7 @@ func (s *Comparison) sortWords(ctx context.Context, c Range, takesFiles bool) wo
 	defer w.Close()
 	repo, _ := s.repository(ctx, place.Dir)
 	s.Selection.Names = slices.DeleteFunc(slices.Clone(s.Selection.Names), func(word render.Arg) bool {
-		return !out.selects(ctx, word, w, repo)
+		return !out.classify(ctx, word, w, repo)
 	})
 	s.Selection.Names = out.withSlugs(s.Selection.Names, w)
 	if len(out.unknown) > 0 && repo != nil {
@@ -58,11 +60,11 @@ func (s *Comparison) sortWords(ctx context.Context, c Range, takesFiles bool) wo
 	return out
 }
 
-// withSlugs returns the names with slugs in place of the file names of configs, and counts the slugs. Beside a side to
-// compare with, files that are configs select their cells too.
-func (w *words) withSlugs(names []render.Arg, ws *render.Workspace) []render.Arg {
-	if len(w.sides) > 0 && !slices.ContainsFunc(w.fileWords, func(word render.Arg) bool { return !ws.Knows(word.Value) }) {
-		names, w.files = append(names, w.fileWords...), nil
+// withSlugs returns names with the file names of configs replaced by their slugs, and counts the slugs. If a side was
+// named and all file arguments are configs, these are added to names too.
+func (w *positionalArgs) withSlugs(names []render.Arg, ws *render.Workspace) []render.Arg {
+	if len(w.sides) > 0 && !slices.ContainsFunc(w.fileArgs, func(word render.Arg) bool { return !ws.Knows(word.Value) }) {
+		names, w.files = append(names, w.fileArgs...), nil
 	}
 	for i, word := range names {
 		if ws.Image(word.Value) == nil && ws.Knows(ws.Slug(word.Value)) {
@@ -73,20 +75,23 @@ func (w *words) withSlugs(names []render.Arg, ws *render.Workspace) []render.Arg
 	return names
 }
 
-// selects reports whether a word is an image or a cell, or could be one of the other workspace. Others are kept.
-func (w *words) selects(ctx context.Context, word render.Arg, ws *render.Workspace, repo *revision.Repository) bool {
+// classify reports whether word stays in the selection, because it is an image or a cell, or could be one in the other
+// workspace. Otherwise it adds word to w.sides or w.files.
+func (w *positionalArgs) classify(
+	ctx context.Context, word render.Arg, ws *render.Workspace, repo *revision.Repository,
+) bool {
 	name := word.Value
 	if isImageOrSlug(ws, name) {
 		return true
 	}
 	isName := matrix.ValidImageName(strings.ReplaceAll(name, "_", "-")) && !strings.Contains(name, "..")
 	file, isThere := fileOf(ws.Dir(), name)
-	isPath := w.takesFiles && isThere && strings.Contains(name, "/") // of hundreds of files git is asked nothing
+	isPath := w.takesFiles && isThere && strings.Contains(name, "/") // avoids a call of git for each of hundreds of files
 	switch {
 	case !isPath && isRevision(ctx, repo, name):
 		w.sides = append(w.sides, word)
 	case w.takesFiles && (isThere || repo != nil && repo.InHistory(ctx, path.Join(repo.Prefix, file))):
-		w.files, w.fileWords = append(w.files, file), append(w.fileWords, word)
+		w.files, w.fileArgs = append(w.files, file), append(w.fileArgs, word)
 	case mayBeCell(ws, name, isName):
 		return true
 	case !isName: // a directory, or a revision that does not exist
@@ -125,27 +130,27 @@ func fileOf(root, name string) (file string, isThere bool) {
 }
 
 // setSides sets the two sides to compare. One revision or directory is the old side, two of them or a range are both.
-func (w words) setSides(from, to *Side) {
+func (w positionalArgs) setSides(from, to *Side) {
 	ends := make([]render.Arg, 0, 2*len(w.sides))
 	for _, word := range w.sides {
-		ends = append(ends, endsOf(word)...)
+		ends = append(ends, splitRange(word)...)
 	}
 	for i, d := range []*Side{from, to} {
-		d.isWord, d.takesFiles = len(ends) > 0, w.takesFiles
+		d.isPositional, d.takesFiles = len(ends) > 0, w.takesFiles
 		if i < len(ends) {
 			d.arg = ends[i]
 		}
 	}
 	if len(ends) > 2 {
 		last := w.sides[len(w.sides)-1]
-		from.run.Report.Add(problem.Usage(last.Span, "`"+last.Value+"` is one too many to compare",
+		from.comparison.Report.Add(problem.Usage(last.Span, "`"+last.Value+"` is one too many to compare",
 			"name two revisions or directories, or one range"))
 	}
 }
 
-// endsOf returns the ends of a range, or another word alone. The range is `A..B`, or `A...B` from where the two parted.
-// Without A it starts at HEAD, and without B it ends with the working tree.
-func endsOf(word render.Arg) []render.Arg {
+// splitRange returns the two ends of a range, or word alone if it is not one. A range is `A..B`, or `A...B` to start at
+// the merge base. An empty A means HEAD, and an empty B the working tree.
+func splitRange(word render.Arg) []render.Arg {
 	a, b, isRange := strings.Cut(word.Value, "..")
 	if !isRange || a+b == "" || strings.HasSuffix(a, "/") || strings.HasPrefix(b, "/") { // a path
 		return []render.Arg{word}
@@ -157,8 +162,9 @@ func endsOf(word render.Arg) []render.Arg {
 	return []render.Arg{{Value: a, Span: word.Span}, {Value: b, Span: word.Span}}
 }
 
-// explain makes errors about unknown images and cells say what else the words could be.
-func (w words) explain(faults []diag.Diagnostic) []diag.Diagnostic {
+// rewordUnknown rewrites, in place, the errors about unknown images and cells, to say that the argument is not a
+// revision or a file either. It returns faults.
+func (w positionalArgs) rewordUnknown(faults []diag.Diagnostic) []diag.Diagnostic {
 	for i, f := range faults {
 		name := f.Primary().Span.Text()
 		isIt := func(word render.Arg) bool { return word.Value == name }

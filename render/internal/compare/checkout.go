@@ -17,9 +17,9 @@ type checkout struct {
 	tree *revision.WorkTree
 }
 
-// asCommitted makes a workspace on the disk count only what git keeps, if the run compares it with a revision.
-// Otherwise it returns nil.
-func (s *Comparison) asCommitted(ctx context.Context, w *render.Workspace, o *bundle.Options) *checkout {
+// trackWorkTree sets o.Git so that the bundle of w, a workspace on disk, considers only what git keeps, and returns w
+// with its work tree. If no side is a revision, it does nothing and returns nil.
+func (s *Comparison) trackWorkTree(ctx context.Context, w *render.Workspace, o *bundle.Options) *checkout {
 	if !slices.ContainsFunc(s.sides, func(d *Side) bool { return d.arg.Value != "" && !d.isDir() }) {
 		return nil
 	}

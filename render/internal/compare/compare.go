@@ -20,7 +20,7 @@ import (
 
 // Options say which workspace and cells a [Comparison] is about, and where its problems go.
 type Options struct {
-	// Workspace is the value of --manifest, and Set are those of --set.
+	// Workspace is the value of --manifest, and Set has the values of --set.
 	Workspace render.Arg
 	Set       []render.Arg
 	// Selection selects the cells. Its Names may also be revisions, directories and files.
@@ -41,7 +41,7 @@ type Comparison struct {
 	repo  *revision.Repository // around the workspace, once it is needed
 }
 
-// Range names the two sides. If both are empty, the names of the selection may have them.
+// Range names the two sides. If both are empty, the sides may be given among the names of the selection.
 type Range struct{ From, To render.Arg }
 
 // Failed reports whether the arguments or one of the sides have errors.
@@ -62,23 +62,23 @@ func (s *Comparison) Close() []diag.Part {
 
 // Diff compares the selected cells of two sides, or two slugs if the selection has nothing else.
 func (s *Comparison) Diff(ctx context.Context, c Range) (*diff.Result, error) {
-	w := s.sortWords(ctx, c, false)
+	w := s.classifyArgs(ctx, c, false)
 	if w.slugs == 2 && len(s.Selection.Names) == 2 && len(w.sides)+len(s.Selection.Select)+len(s.Selection.Slugs) == 0 {
 		d := s.newSide(c.To, false)
-		err := d.read(ctx)
-		if s.Report.Add(d.faults.All()...); err != nil || s.Failed() {
+		err := d.locateAndLoad(ctx)
+		if s.Report.Add(d.selectionFaults.All()...); err != nil || s.Failed() {
 			return nil, err
 		}
 		return diff.Two(d.Side, s.Selection.Names[0].Value, s.Selection.Names[1].Value), nil
 	}
-	from, to, err := s.compare(ctx, c, w)
+	from, to, err := s.loadSides(ctx, c, w)
 	if err != nil || s.Failed() {
 		return nil, err
 	}
 	return work.Await(ctx, "comparing", func() *diff.Result { return diff.Compare(from.Side, to.Side) })
 }
 
-// Effect is that of package engine, which explains it.
+// Effect is the result of [Comparison.Affected]. engine.Effect, to which it is converted, documents the fields.
 type Effect struct {
 	Slugs, Removed []string
 	OfFiles        bool
@@ -86,11 +86,11 @@ type Effect struct {
 
 // Affected returns the cells that differ between two sides, or that use the named files.
 func (s *Comparison) Affected(ctx context.Context, c Range) (*Effect, error) {
-	w := s.sortWords(ctx, c, true)
+	w := s.classifyArgs(ctx, c, true)
 	if len(w.files) > 0 {
-		return s.reached(ctx, w)
+		return s.affectedByFiles(ctx, w)
 	}
-	from, to, err := s.compare(ctx, c, w)
+	from, to, err := s.loadSides(ctx, c, w)
 	if err != nil || s.Failed() {
 		return nil, err
 	}
@@ -98,34 +98,35 @@ func (s *Comparison) Affected(ctx context.Context, c Range) (*Effect, error) {
 	return &Effect{Slugs: slugs, Removed: removed}, nil
 }
 
-// Since renders a revision or a directory, and the working tree.
+// Since renders past, a revision or a directory, and the working tree, and returns them as the two sides.
 func (s *Comparison) Since(ctx context.Context, past render.Arg) (from, to *Side, err error) {
-	return s.compare(ctx, Range{From: past}, words{})
+	return s.loadSides(ctx, Range{From: past}, positionalArgs{})
 }
 
-// reached returns the selected cells that use the named files.
-func (s *Comparison) reached(ctx context.Context, w words) (*Effect, error) {
+// affectedByFiles returns the selected cells that use the named files.
+func (s *Comparison) affectedByFiles(ctx context.Context, w positionalArgs) (*Effect, error) {
 	for _, word := range w.sides {
 		s.Report.Add(problem.Usage(word.Span, "`"+word.Value+"` is not a file, but other names here are",
 			"name only files, or only revisions to compare with"))
 	}
 	d := s.newSide(render.Arg{}, false)
-	err := d.read(ctx)
-	if s.Report.Add(w.explain(d.faults.All())...); err != nil || s.Failed() {
+	err := d.locateAndLoad(ctx)
+	if s.Report.Add(w.rewordUnknown(d.selectionFaults.All())...); err != nil || s.Failed() {
 		return nil, err
 	}
 	return &Effect{Slugs: diff.Reached(d.Cells, d.Place, w.files), OfFiles: true}, nil
 }
 
-// compare renders the sides that the options or words name, by default HEAD and the working tree.
-func (s *Comparison) compare(ctx context.Context, c Range, w words) (from, to *Side, err error) {
+// loadSides renders the sides that the options or words name, by default HEAD and the working tree.
+func (s *Comparison) loadSides(ctx context.Context, c Range, w positionalArgs) (from, to *Side, err error) {
 	from, to = s.newSide(c.From, true), s.newSide(c.To, false)
 	w.setSides(from, to)
 	if from.arg.Value == "" {
 		from.arg = render.Arg{Value: "HEAD", Span: s.Origin.File.Find("HEAD")}
 	}
 	if s.Workspace.Value != "" && from.isDir() && to.isDir() {
-		s.Report.Add(problem.Usage(s.Workspace.Span, "`--manifest` has no effect when two directories are compared", "leave it out"))
+		s.Report.Add(problem.Usage(s.Workspace.Span, "`--manifest` has no effect when two directories are compared",
+			"leave it out"))
 	}
 	if s.Failed() {
 		return nil, nil, nil
@@ -133,22 +134,22 @@ func (s *Comparison) compare(ctx context.Context, c Range, w words) (from, to *S
 	if err := from.locate(ctx); err != nil {
 		return nil, nil, err
 	}
-	if err := to.read(ctx); err != nil {
+	if err := to.locateAndLoad(ctx); err != nil {
 		return nil, nil, err
 	}
 	if to.arg.Value != "" { // it is not the working tree
 		to.checkout = nil
 	}
 	err = from.load(ctx, to.checkout)
-	from.forgive(&to.report)
-	s.Report.Add(w.explain(commonFaults(from, to))...)
+	from.ignoreBrokenRevision(&to.report)
+	s.Report.Add(w.rewordUnknown(commonFaults(from, to))...)
 	return from, to, err
 }
 
 // commonFaults returns the errors about the selection that both sides have. An image or a cell that only one side has
 // was added or removed, which is no error.
 func commonFaults(from, to *Side) []diag.Diagnostic {
-	a, b := from.faults.All(), to.faults.All()
+	a, b := from.selectionFaults.All(), to.selectionFaults.All()
 	if from.Plan == nil || to.Plan == nil {
 		return append(a, b...)
 	}
@@ -184,12 +185,12 @@ func (s *Comparison) KeepChanged(ctx context.Context, plan *render.Plan, since r
 		return err
 	}
 	o := bundle.Options{OutputDir: load.OutputDir(w), NoAssets: true, Conversions: true}
-	now := s.asCommitted(ctx, w, &o)
+	now := s.trackWorkTree(ctx, w, &o)
 	cells, err := load.Cells(plan, o)
 	if err == nil {
 		err = from.load(ctx, now)
 	}
-	from.forgive(s.Report)
+	from.ignoreBrokenRevision(s.Report)
 	if err != nil || s.Failed() {
 		return err
 	}
@@ -220,7 +221,7 @@ func (s *Comparison) WarnOfIgnored(ctx context.Context, output string) {
 		for _, warning := range load.IgnoredIncludes(ctx, d.Plan, output) {
 			switch {
 			case off || warned[warning.Message]:
-			case d.past:
+			case d.isOld:
 				d.warnOfOldSecret(warning)
 			default:
 				d.report.Add(warning)
@@ -235,7 +236,7 @@ func (s *Comparison) WarnOfIgnored(ctx context.Context, output string) {
 func (d *Side) warnOfOldSecret(warning diag.Diagnostic) {
 	warning.Notes = nil
 	warning.Help = "the file is no longer included, but appears as the old value: do not publish this"
-	if d.run.Report.Strict {
+	if d.comparison.Report.Strict {
 		warning.Severity = diag.Error
 		d.report.Add(warning)
 		return

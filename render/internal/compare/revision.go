@@ -37,11 +37,11 @@ const (
 	codeGit diag.Code = "T0707"
 )
 
-// checkOut finds the workspace in a revision: it is where the one of the working tree is. The place is the zero one
-// when it is not there, or when there is no such revision.
-func (d *Side) checkOut(ctx context.Context, now render.Place) render.Place {
+// openRevision opens the revision of the side and finds the workspace in it, at the same path as now, the workspace in
+// the working tree. If the revision or the workspace does not exist, it reports that and returns the zero Place.
+func (d *Side) openRevision(ctx context.Context, now render.Place) render.Place {
 	work.Begin(ctx, "reading "+d.arg.Value)
-	repo, err := d.run.repository(ctx, now.Dir)
+	repo, err := d.comparison.repository(ctx, now.Dir)
 	if err == nil {
 		d.tree, err = repo.Open(ctx, d.arg.Value)
 	}
@@ -64,21 +64,22 @@ func (d *Side) checkOut(ctx context.Context, now render.Place) render.Place {
 	}
 	f := diag.New(codeNotThere, d.arg.Span, "`"+d.arg.Value+"` has no `"+path.Join(d.prefix, now.Marker)+"`",
 		"name a revision that has the workspace")
-	if d.past {
+	if d.isOld {
 		f.Severity = diag.Warning
 		f.Help = "every cell counts as added; if the workspace was moved, compare with a directory, such as a `git worktree`"
 	}
-	d.run.Report.Add(f)
+	d.comparison.Report.Add(f)
 	return render.Place{}
 }
 
-// isRevision reports whether git also knows the bare name of a directory as a revision.
+// isRevision reports whether the side's argument, which names a directory, is also a git revision. An explicit path
+// such as `./main` never is.
 func (d *Side) isRevision(ctx context.Context) bool {
 	name := d.arg.Value
 	if strings.HasPrefix(name, ".") || strings.HasSuffix(name, "/") || filepath.IsAbs(name) {
 		return false
 	}
-	place, _ := load.FindAround(d.run.Workspace, d.run.Printer)
+	place, _ := load.FindAround(d.comparison.Workspace, d.comparison.Printer)
 	repo, _ := revision.Find(ctx, cmp.Or(place.Dir, "."))
 	return isRevision(ctx, repo, name)
 }
@@ -87,7 +88,7 @@ func (d *Side) isRevision(ctx context.Context) bool {
 func (d *Side) fault(code diag.Code, message, help string, notes ...string) {
 	f := diag.New(code, d.arg.Span, message, help)
 	f.Notes = notes
-	d.run.Report.Add(f)
+	d.comparison.Report.Add(f)
 }
 
 // revisionFault reports why there is no such revision, unless that is an interrupt.
@@ -99,7 +100,7 @@ func (d *Side) revisionFault(err error) {
 	case errors.Is(err, context.Canceled):
 	case errors.As(err, &unknown):
 		what, help := "revision", unknownHelp(unknown)
-		if d.isWord && d.takesFiles {
+		if d.isPositional && d.takesFiles {
 			what = "revision or file"
 			if near := render.NearFile(os.DirFS("."), unknown.Revision, path.Clean(unknown.Revision)); near != "" {
 				help = "did you mean `" + near + "`?"
@@ -116,7 +117,7 @@ func (d *Side) revisionFault(err error) {
 		d.fault(codeGit, "`git "+failed.Command+"` failed for "+name, "fix what git says, and run tailor again",
 			"git says: "+failed.Message)
 	default:
-		d.run.Report.Add(problem.TempDir(d.arg.Span, err))
+		d.comparison.Report.Add(problem.TempDir(d.arg.Span, err))
 	}
 }
 
@@ -150,7 +151,7 @@ func (d *Side) warnOfSubmodules() {
 			"this clone lacks the commit that `"+d.arg.Value+"` has of the submodule `"+name+"`, so it counts as empty",
 			"run `git submodule update --init --recursive`, and fetch the history of the submodule")
 		if !d.report.Off[f.Code] {
-			d.run.Report.Add(f)
+			d.comparison.Report.Add(f)
 		}
 	}
 }
@@ -158,9 +159,10 @@ func (d *Side) warnOfSubmodules() {
 // codeBroken is the warning about an earlier revision with errors.
 const codeBroken diag.Code = "T0859"
 
-// forgive treats an earlier revision with errors as one without cells, if the other side has no errors in now. Nobody
-// can correct a commit, and the change that repairs it must pass.
-func (d *Side) forgive(now *diag.Report) {
+// ignoreBrokenRevision treats an earlier revision that has errors as having no cells, and adds a warning, provided that
+// now, the report of the other side, has no errors. A commit cannot be corrected, and the change that repairs it must
+// pass.
+func (d *Side) ignoreBrokenRevision(now *diag.Report) {
 	if d.tree == nil || d.report.Errors() == 0 || now.Errors() > 0 {
 		return
 	}
@@ -171,7 +173,7 @@ func (d *Side) forgive(now *diag.Report) {
 	note := diag.Warn(codeBroken, d.arg.Span, "`"+d.arg.Value+"` does not render, so all cells count as affected", "")
 	note.Notes = []string{strings.TrimSpace(first.String())}
 	d.notes = append(d.notes, note)
-	d.report, d.faults, d.Plan, d.Cells = diag.Report{}, diag.Report{}, nil, nil
+	d.report, d.selectionFaults, d.Plan, d.Cells = diag.Report{}, diag.Report{}, nil, nil
 }
 
 // repository finds the repository around the workspace of the run, once.

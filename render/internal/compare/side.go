@@ -24,32 +24,32 @@ type Side struct {
 	Place render.Place
 	Plan  *render.Plan
 
-	run  *Comparison
-	arg  render.Arg // a directory or a revision; "" is the working tree
-	past bool       // its warnings are not printed
+	comparison *Comparison
+	arg        render.Arg // a directory or a revision; "" is the working tree
+	isOld      bool       // the earlier side, whose warnings are not printed
 
-	isWord     bool // arg is no value of a flag: a directory needs a slash, or is `.` or `..`
-	takesFiles bool // arg could also have been a file
+	isPositional bool // arg is not the value of a flag, so a directory must have a slash, or be `.` or `..`
+	takesFiles   bool // arg could also have been a file
 
-	printer diag.Printer   // for its files, as if they were here now
-	tree    *revision.Tree // nil when it is on the disk
-	prefix  string         // of the workspace in the repository
-	report  diag.Report
-	faults  diag.Report       // of the selection: the other side may have what it names
-	notes   []diag.Diagnostic // warnings that do not fail a strict run
+	printer         diag.Printer   // prints the paths of its files as if they were in the working tree
+	tree            *revision.Tree // nil when it is on the disk
+	prefix          string         // path of the workspace in the repository
+	report          diag.Report
+	selectionFaults diag.Report       // kept apart, because the other side may have what the selection names
+	notes           []diag.Diagnostic // warnings that do not fail a strict run
 
 	checkout *checkout // of a side on the disk that is compared with a revision
 }
 
 // newSide adds the side that an argument names to the run.
 func (s *Comparison) newSide(arg render.Arg, past bool) *Side {
-	d := &Side{run: s, arg: arg, past: past, printer: *s.Printer}
+	d := &Side{comparison: s, arg: arg, isOld: past, printer: *s.Printer}
 	s.sides = append(s.sides, d)
 	return d
 }
 
-// read is locate and load.
-func (d *Side) read(ctx context.Context) error {
+// locateAndLoad finds the workspace of the side and renders its selected cells.
+func (d *Side) locateAndLoad(ctx context.Context) error {
 	if err := d.locate(ctx); err != nil {
 		return err
 	}
@@ -59,14 +59,14 @@ func (d *Side) read(ctx context.Context) error {
 // locate finds the workspace of the side. Errors in the argument go to the report of the run.
 func (d *Side) locate(ctx context.Context) (err error) {
 	d.Name = cmp.Or(d.arg.Value, diff.WorkingTree)
-	if d.Place, err = d.find(ctx); d.run.Report.HasErrors() {
+	if d.Place, err = d.find(ctx); d.comparison.Report.HasErrors() {
 		d.Place = render.Place{}
 	}
 	return cmp.Or(err, ctx.Err())
 }
 
-// load renders the selected cells that the side has. now is the rendered working tree if the side is compared with
-// that: a revision then has its ignored files, and lacks the images that a sparse checkout hides.
+// load renders the selected cells of the side. now is the working tree if the side is compared with that, or nil. A
+// revision then also gets the files that git ignores there, and drops the images that a sparse checkout hides.
 func (d *Side) load(ctx context.Context, now *checkout) error {
 	switch {
 	case d.Place.Dir == "":
@@ -94,16 +94,17 @@ func (d *Side) load(ctx context.Context, now *checkout) error {
 
 // render renders the side in a view, or on the disk if that is nil.
 func (d *Side) render(ctx context.Context, files view.View, git bundle.Git) error {
-	d.report = diag.Report{Strict: d.run.Report.Strict && !d.past, Off: map[diag.Code]bool{}}
-	selection := d.run.Selection
+	d.report = diag.Report{Strict: d.comparison.Report.Strict && !d.isOld, Off: map[diag.Code]bool{}}
+	selection := d.comparison.Selection
 	work.Begin(ctx, "reading")
-	w, err := render.OpenContext(ctx, d.Place, render.OpenOptions{For: selection, View: files, Set: d.run.Set}, &d.report)
+	openOptions := render.OpenOptions{For: selection, View: files, Set: d.comparison.Set}
+	w, err := render.OpenContext(ctx, d.Place, openOptions, &d.report)
 	if err != nil {
 		return err
 	}
 	defer w.Close()
 	d.Path, d.Source = d.printer.Path, w.File
-	selection.Partial, selection.Faults = true, &d.faults
+	selection.Partial, selection.Faults = true, &d.selectionFaults
 	d.Plan = w.Plan(selection)
 	if w.Settings.NoAssets { // as when it is rendered, there are no warnings about them
 		for _, code := range []diag.Code{render.CodeAssetOutside, render.CodeAssetTooLarge, render.CodeAssetIrregular} {
@@ -113,7 +114,7 @@ func (d *Side) render(ctx context.Context, files view.View, git bundle.Git) erro
 	o := bundle.Options{OutputDir: load.OutputDir(w), AllowMissing: true, Trees: true, Conversions: true, Git: git}
 	if git == nil {
 		d.report.Add(load.Unfinished(d.Place, d.printer)...)
-		d.checkout = d.run.asCommitted(ctx, w, &o)
+		d.checkout = d.comparison.trackWorkTree(ctx, w, &o)
 	}
 	d.Cells, err = load.Cells(d.Plan, o)
 	return cmp.Or(err, ctx.Err())
@@ -124,9 +125,9 @@ func (d *Side) find(ctx context.Context) (render.Place, error) {
 	name := d.arg.Value
 	switch {
 	case !d.isDir():
-		place, err := load.FindAround(d.run.Workspace, &d.printer)
+		place, err := load.FindAround(d.comparison.Workspace, &d.printer)
 		if err == nil && name != "" {
-			place = d.checkOut(ctx, place)
+			place = d.openRevision(ctx, place)
 		}
 		return place, err
 	case d.isRevision(ctx):
@@ -143,7 +144,7 @@ func (d *Side) part() diag.Part {
 	if d.tree != nil {
 		printer.Revision, printer.Prefix = d.arg.Value, d.prefix
 	}
-	if d.past {
+	if d.isOld {
 		all = slices.DeleteFunc(all, func(d diag.Diagnostic) bool { return d.Severity == diag.Warning })
 	}
 	return diag.Part{Printer: printer, List: append(all, d.notes...)}
@@ -152,5 +153,5 @@ func (d *Side) part() diag.Part {
 // isDir reports whether the side is another workspace.
 func (d *Side) isDir() bool {
 	isPath := strings.Contains(d.arg.Value, "/") || strings.Trim(d.arg.Value, ".") == ""
-	return relpath.IsDir(d.arg.Value) && (!d.isWord || isPath)
+	return relpath.IsDir(d.arg.Value) && (!d.isPositional || isPath)
 }

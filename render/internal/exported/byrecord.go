@@ -44,7 +44,8 @@ func (r *Review) pastOf(f *Finding) threeway.History {
 	if f.absorbEntry == nil {
 		return committed
 	}
-	recorded, head := pastSince(parse(f.absorbEntry.Text), r.history.operationDoubt(f)), r.history.versionAt(r.history.heads()[0], f.Path)
+	recorded := pastSince(parse(f.absorbEntry.Text), r.history.operationDoubt(f))
+	head := r.history.versionAt(r.history.heads()[0], f.Path)
 	return func(part threeway.Locator) threeway.Agreement {
 		old, config := recorded(part), part(f.doc.Root)
 		if head.sources != nil && yamltree.Equal(old.Value, config) && yamltree.Equal(part(head.config()), config) &&

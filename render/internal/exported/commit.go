@@ -90,7 +90,9 @@ func (h *history) restrictMembers(marker []byte, images []string) []byte {
 // versions. It returns false if the workspace has errors or git fails.
 func (h *history) renderVersions(marker []byte, versions map[string]*version) bool {
 	place := render.Place{Dir: h.root, Marker: h.w.Marker(), Standalone: h.w.Marker() == layout.Image}
-	o := render.OpenOptions{Edited: map[string][]byte{place.Marker: marker}, View: load.CheckedOut(h.w, h.workTree, h.tree)}
+	o := render.OpenOptions{
+		Edited: map[string][]byte{place.Marker: marker}, View: load.CheckedOut(h.w, h.workTree, h.tree),
+	}
 	w, err := render.OpenContext(h.ctx, place, o, nil)
 	if err != nil {
 		return false

@@ -75,8 +75,9 @@ func (r *Review) chooseNextText(f *Finding) {
 		f.Next = withHeader(r.UpdatedText(f), header)
 	}
 	isFromLastExport := f.Printed && last != nil && !last.Absorbed
-	f.Copy, f.inRemarks = f.State == output.Unrecorded || !isFromLastExport && r.LosesUncommitted(file, bundle.WithoutHeader(f.Text), f.Next),
-		true
+	f.inRemarks = true
+	f.Copy = f.State == output.Unrecorded ||
+		!isFromLastExport && r.LosesUncommitted(file, bundle.WithoutHeader(f.Text), f.Next)
 }
 
 // UpdatedText returns the text of the file of f, edited to have exactly the data of its sources. If the file is not a

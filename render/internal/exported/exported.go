@@ -8,7 +8,7 @@
 //  2. The commits (history.go).
 //  3. The manifest, which has one hash for the whole config (package output).
 //
-// The sources win only if their change is unlikely to be an accident (parting.go). Otherwise the user is asked
+// The sources win only if their change is unlikely to be an accident (divergence.go). Otherwise the user is asked
 // (questions.go).
 //
 // All three can be wrong, because none sees what happens between a command and a commit. So no irreversible step relies

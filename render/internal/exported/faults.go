@@ -51,7 +51,8 @@ func (r *Review) syntaxFault(f *Finding, code diag.Code) *diag.Diagnostic {
 		return nil
 	}
 	d := f.faults[0]
-	d.Notes = append(d.Notes, "`"+r.ForceCommand("export", r.DisplayPath(f.Path))+"` writes the config anew, and keeps a copy")
+	d.Notes = append(d.Notes, "`"+r.ForceCommand("export", r.DisplayPath(f.Path))+
+		"` writes the config anew, and keeps a copy")
 	return &d
 }
 

@@ -18,7 +18,8 @@ import (
 )
 
 // shallowCloneReason explains a question that the full history would answer.
-const shallowCloneReason = "this clone is shallow, so tailor cannot see who changed what; `git fetch --unshallow` gets the history"
+const shallowCloneReason = "this clone is shallow, so tailor cannot see who changed what; " +
+	"`git fetch --unshallow` gets the history"
 
 // undecided returns the differences for which neither side wins.
 func (f *Finding) undecided() []threeway.Difference {
@@ -127,7 +128,8 @@ func (r *Review) orphanFault(f *Finding) *diag.Diagnostic {
 	file := r.DisplayPath(f.Path)
 	d := diag.New(CodeBothChanged, source.NewOutputPath(file).Whole(),
 		"`"+file+"` no longer has a cell, and tailor cannot tell whether that is intended",
-		"if the config is right, run `"+r.ForceCommand("absorb", file)+"`\nif the sources are right, run `"+removeCommand(file)+"`")
+		"if the config is right, run `"+r.ForceCommand("absorb", file)+"`\nif the sources are right, run `"+
+			removeCommand(file)+"`")
 	if d.Notes = f.reasons(); f.State == output.BothChanged {
 		d.Message = "`" + file + "` was edited since the export, and the sources no longer export it"
 	}

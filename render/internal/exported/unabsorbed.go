@@ -19,7 +19,9 @@ import (
 
 // UnabsorbedNote returns a note that names those configs whose exported files have edits that are not absorbed, or "".
 // It is for commands that only read the sources. If nothing was exported, it costs one listing of each directory.
-func UnabsorbedNote(ctx context.Context, w *render.Workspace, o bundle.Options, configs iter.Seq[*bundle.Config]) string {
+func UnabsorbedNote(
+	ctx context.Context, w *render.Workspace, o bundle.Options, configs iter.Seq[*bundle.Config],
+) string {
 	recorded := sync.OnceValue(func() map[string]bundle.Entry { return ManifestEntries(o.OutputDir) })
 	var cases []*output.Case
 	listed, exists := map[string]bool{}, map[string]bool{}

@@ -9,8 +9,8 @@ import (
 	"tailor/render/diff"
 )
 
-// Bundle merges a plan and finds the files of its configs, without the lints. If the workspace has errors, it reports
-// them and returns nil. The caller closes the bundle.
+// Bundle merges the configs of plan and collects their files, without running the lints. If the workspace has errors,
+// they are in its report and the bundle is nil. The caller closes the bundle.
 func Bundle(plan *render.Plan, o bundle.Options) (*bundle.Bundle, error) {
 	w := plan.Workspace()
 	plan.CheckFiles(o.Flat)
@@ -26,7 +26,7 @@ func Bundle(plan *render.Plan, o bundle.Options) (*bundle.Bundle, error) {
 	return b, err
 }
 
-// Cells is [Bundle] for a comparison: it returns each cell with its digest, in the order of the plan.
+// Cells is like [Bundle], but returns what a comparison needs: each cell with its digest, in the order of the plan.
 func Cells(plan *render.Plan, o bundle.Options) ([]diff.Cell, error) {
 	o.Brief = true
 	b, err := Bundle(plan, o)
@@ -47,8 +47,9 @@ func Cells(plan *render.Plan, o bundle.Options) ([]diff.Cell, error) {
 	return cells, nil
 }
 
-// Parents returns the parents of the cells of a plan, by slug. A config names its parents by their files, so this merges
-// the configs. It leaves out cells with errors and reports nothing: the merge order of a broken cell is still useful.
+// Parents returns the parents of the cells of a plan, by slug. A config names its parents by their files, so this
+// merges the configs. It leaves out cells with errors and reports nothing: the merge order of a broken cell is still
+// useful.
 func Parents(plan *render.Plan) map[string][]bundle.Parent {
 	w := plan.Workspace()
 	saved := *w.Report()

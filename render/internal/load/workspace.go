@@ -18,7 +18,7 @@ import (
 	"tailor/render/internal/edit/changeset"
 )
 
-// FindAround is [FindNamed], but name may also be a directory inside a workspace.
+// FindAround is like [FindNamed], but name may also be a directory inside a workspace.
 func FindAround(name render.Arg, p *diag.Printer) (render.Place, error) {
 	place, err := FindNamed(name, p)
 	if err != nil && relpath.IsDir(name.Value) {
@@ -41,13 +41,14 @@ func FindNamed(name render.Arg, p *diag.Printer) (place render.Place, err error)
 		}
 	}
 	if place.Dir == "" || place.Standalone {
-		err = cmp.Or(changeset.Unmade(relpath.Resolve(dir, name.Value), place), err)
+		err = cmp.Or(changeset.CheckHalfCreated(relpath.Resolve(dir, name.Value), place), err)
 	}
 	p.Prefix, p.Dir = relpath.FromCwd(place.Dir), relpath.Local(place.Dir, dir)
 	return place, err
 }
 
-// Unfinished reports the journal of a command that was stopped while it changed the sources.
+// Unfinished returns a diagnostic if an interrupted edit has left its journal in the workspace. See
+// [changeset.Set.Unfinished].
 func Unfinished(place render.Place, p diag.Printer) []diag.Diagnostic {
 	set := changeset.New(place)
 	set.Shown = func(name string) string { return p.Path(source.NewPath(name)) }

@@ -37,12 +37,12 @@ type File struct {
 	Path string
 	// Text is nil for a deleted config.
 	Text []byte
-	// Slug is "" for a new config. Images are the names of those to which it may belong.
+	// Slug is "" for a new config. Images names the images that a new config may belong to.
 	Slug   string
 	Images []string
 
-	merged []byte // Text with the changes of its sources, if they have any
-	// added and dropped are the comments that were edited in the config of a cell.
+	merged []byte // Text merged with the changes made in the sources, or nil if there are none
+	// added and dropped are the comments that the user added to the config and removed from it.
 	added, dropped []string
 }
 
@@ -55,7 +55,7 @@ func (f File) fault(code diag.Code, message, help string) *diag.Diagnostic {
 type Result struct {
 	// Text has a line for each variant and each change.
 	Text string
-	// Slugs are those of the edited and new configs. Gone are those of the removed and renamed cells.
+	// Slugs is the set of slugs of the edited and new configs. Gone has the old slugs of the removed and renamed cells.
 	Slugs, Gone map[string]bool
 }
 
@@ -66,14 +66,15 @@ type run struct {
 
 	records []*record
 	bySlug  map[string]*record // by newSlug
-	// added are the records of the new configs, and doomed those of the deleted ones whose cells are still there.
-	added, doomed []*record
+	// added are the records of the new configs, and toRemove those of the deleted configs whose cells have not been
+	// removed yet.
+	added, toRemove []*record
 
-	models        map[string]string // for each new value of an axis the old one that it starts from
-	readOnlyFiles map[string]bool   // the proof has refused a change of these
-	keepsOutputs  bool              // a config with another format does not change them
+	modelValues   map[string]string // maps "IMAGE AXIS=NEW" to the existing value that the new one is modeled on
+	readOnlyFiles map[string]bool   // sources that the proof refused to change in an earlier attempt
+	keepsOutputs  bool              // do not edit `outputs`, even if a config is written for another format
 	out           strings.Builder
-	notes         string // of the proof
+	notes         string // returned by prove.Check
 }
 
 // Run edits the sources in a set so that they give the configs in files. The error joins diagnostics, or is that of
@@ -82,9 +83,9 @@ func Run(ctx context.Context, set *changeset.Set, files []File, fromRoot func(st
 	if len(files) == 0 {
 		return &Result{Slugs: map[string]bool{}, Gone: map[string]bool{}}, nil
 	}
-	r, err := attempt(ctx, set, func(r *run) (err error) {
+	r, err := runWithRetries(ctx, set, func(r *run) (err error) {
 		for _, f := range files {
-			err = errors.Join(err, r.read(f, fromRoot(f.Path)))
+			err = errors.Join(err, r.addFile(f, fromRoot(f.Path)))
 		}
 		if err != nil {
 			return err
@@ -95,7 +96,7 @@ func Run(ctx context.Context, set *changeset.Set, files []File, fromRoot func(st
 		if err := r.changeFormats(ctx); err != nil {
 			return err
 		}
-		return r.finish(ctx)
+		return r.placeAndProve(ctx)
 	})
 	if err != nil {
 		return nil, err
@@ -112,22 +113,22 @@ func Run(ctx context.Context, set *changeset.Set, files []File, fromRoot func(st
 	return &Result{r.out.String(), slugs, r.removedSlugs()}, nil
 }
 
-func begin(ctx context.Context, set *changeset.Set) (*run, error) {
-	s, err := open(ctx, set)
+func newRun(ctx context.Context, set *changeset.Set) (*run, error) {
+	s, err := renderState(ctx, set)
 	if err != nil {
 		return nil, err
 	}
-	return &run{set: set, before: s, now: s, bySlug: map[string]*record{}, models: map[string]string{}}, nil
+	return &run{set: set, before: s, now: s, bySlug: map[string]*record{}, modelValues: map[string]string{}}, nil
 }
 
-// read parses a file. name is its path for diagnostics.
-func (r *run) read(f File, name string) error {
+// addFile parses f, unless it is a deleted config, and adds a record for it. name is its path in diagnostics.
+func (r *run) addFile(f File, name string) error {
 	c := &record{File: f, oldSlug: f.Slug}
 	if old, ok := r.before.bySlug[f.Slug]; ok {
 		c.image, c.cell = old.Cell.Image.Name, old.Cell.Values
 	}
 	if f.Text == nil {
-		c.fate, r.doomed = removed, append(r.doomed, c)
+		c.fate, r.toRemove = removed, append(r.toRemove, c)
 		r.track(c)
 		return nil
 	}
@@ -154,14 +155,17 @@ func (r *run) read(f File, name string) error {
 	return nil
 }
 
-// finish places all changes, and proves the result.
-func (r *run) finish(ctx context.Context) error {
-	if err := r.dropMisfits(ctx); err != nil {
+// placeAndProve edits the sources until every cell renders the wanted config, prints where each change was written, and
+// runs the proof.
+func (r *run) placeAndProve(ctx context.Context) error {
+	if err := r.dropUnmergeable(ctx); err != nil {
 		return err
 	}
 	var goals []placement.Goal
 	for _, c := range r.now.configs {
-		g := placement.Goal{Rendering: c, Want: r.want(c), Deferred: r.fateOf(c.Cell.Image.Name, c.Cell.Values) == created}
+		g := placement.Goal{
+			Rendering: c, Want: r.wantedConfig(c), Deferred: r.fateOf(c.Cell.Image.Name, c.Cell.Values) == created,
+		}
 		edit := r.editOf(c.Output.Slug)
 		if edit != nil {
 			g.Comments, g.Added, g.Dropped = edit.comments, edit.added, edit.dropped
@@ -173,7 +177,7 @@ func (r *run) finish(ctx context.Context) error {
 		}
 	}
 	draft := placement.Open(r.set, r.now.w, goals, r.readOnlyFiles)
-	barriers, err := tidy.Reach(ctx, r.set, draft, r.earlier())
+	barriers, err := tidy.Reach(ctx, r.set, draft, r.earlierChanges())
 	if err != nil {
 		return err
 	}
@@ -181,15 +185,16 @@ func (r *run) finish(ctx context.Context) error {
 	if err := r.reopen(ctx, err); err != nil {
 		return err
 	}
-	r.noteSetups()
-	r.describe(placed)
+	r.noteBuildChanges()
+	r.printPlacements(placed)
 	r.noteBarriers(barriers)
-	r.keepPrivate(placed)
+	r.recordProvenance(placed)
 	return r.prove(ctx, prove.Intent{Goals: r.goals()})
 }
 
-// earlier returns what the run has changed before it places values.
-func (r *run) earlier() (e tidy.Earlier) {
+// earlierChanges returns what package tidy must know about the preceding steps: whether they edited `outputs`, and
+// which cells they removed.
+func (r *run) earlierChanges() (e tidy.Earlier) {
 	if r.changedFormats() {
 		e.Touched = append(e.Touched, yamledit.Keys("outputs"))
 	}
@@ -202,8 +207,9 @@ func (r *run) earlier() (e tidy.Earlier) {
 	return e
 }
 
-// keepPrivate tells the set from which configs the placed values come.
-func (r *run) keepPrivate(placed []placement.Placed) {
+// recordProvenance tells the set which edited config each changed source takes values from, so that values from a
+// private config do not silently become readable. See [changeset.Set.MadeFrom].
+func (r *run) recordProvenance(placed []placement.Placed) {
 	for _, p := range placed {
 		for _, c := range p.Cells {
 			edit := r.editOf(c.Outputs[0].Slug)
@@ -216,8 +222,9 @@ func (r *run) keepPrivate(placed []placement.Placed) {
 	}
 }
 
-// want returns the data that a config must have.
-func (r *run) want(c render.Rendering) *yamltree.Node {
+// wantedConfig returns the data that c must have after the run: the user's edit if there is one, else its data before
+// the run, else its current data.
+func (r *run) wantedConfig(c render.Rendering) *yamltree.Node {
 	if edit := r.editOf(c.Output.Slug); edit != nil {
 		return edit.want
 	}
@@ -227,4 +234,5 @@ func (r *run) want(c render.Rendering) *yamltree.Node {
 	return c.Config
 }
 
-func stem(c *render.Cell) string { return matrix.Stem(c.Image.Name, c.Values) }
+// cellStem returns the image name and the axis values of c as one string, which identifies the cell.
+func cellStem(c *render.Cell) string { return matrix.Stem(c.Image.Name, c.Values) }

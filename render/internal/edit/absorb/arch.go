@@ -17,11 +17,11 @@ import (
 	"tailor/render/internal/edit/axes"
 )
 
-// makeRoomForArch lets the image of a new config have the architecture that its name tells: the image gets that axis,
-// and a param for the names of its files. No slug and no file name changes.
-func (r *run) makeRoomForArch(ctx context.Context, c *record) error {
+// ensureArchAxis prepares the image of the new config c for the architecture in c's file name. Where needed, it adds an
+// `arch` axis and turns `fileParamValue` into a param. No existing slug or file name changes.
+func (r *run) ensureArchAxis(ctx context.Context, c *record) error {
 	arch, _ := importer.Arch(".", layout.Stem(filepath.Base(c.Path)))
-	g, err := r.guess(c)
+	g, err := r.guessCell(c)
 	if err != nil {
 		i := slices.IndexFunc(r.now.configs, func(o render.Rendering) bool { return o.Cell.Image.Name == c.Images[0] })
 		if i < 0 { // a new axis has broken the image
@@ -36,39 +36,41 @@ func (r *run) makeRoomForArch(ctx context.Context, c *record) error {
 		return nil
 	}
 	param, _ := fileParam(img)
-	isTold := param != "" || name.IsNull() || slices.ContainsFunc(template.Names(name.Value), func(name string) bool {
+	nameCanVary := param != "" || name.IsNull() || slices.ContainsFunc(template.Names(name.Value), func(name string) bool {
 		return name == matrix.ArchAxis || name == "slug"
 	})
 	if !hasAxis {
-		r.say(c, "new axis `%s`", matrix.ArchAxis)
+		r.printFor(c, "new axis `%s`", matrix.ArchAxis)
 		r.extendCells(img.Name, len(img.Matrix), matrix.Pair{Axis: matrix.ArchAxis, Value: g.like.Cell.Arch})
 	}
 	return r.reopen(ctx, r.editor(img.Name).EditDefinition(func(def *yamltree.Node) *yamltree.Node {
 		if !hasAxis {
 			def = withArchAxis(def, g.like.Cell.Arch)
 		}
-		if !isTold {
+		if !nameCanVary {
 			def = withFileParam(def, g.like)
 		}
 		return def
 	}))
 }
 
-// byArchAlone returns the configs of the image of a new one, if its only axis is the architecture and another axis
-// would not rename them.
-func (r *run) byArchAlone(c *record) []render.Rendering {
+// archOnlyConfigs returns the configs of the first image that c may belong to, if `arch` is its only axis and adding
+// another axis would not change their file names.
+func (r *run) archOnlyConfigs(c *record) []render.Rendering {
 	return slices.DeleteFunc(slices.Clone(r.now.configs), func(o render.Rendering) bool {
 		img := o.Cell.Image
-		return img.Name != c.Images[0] || namesFormat(img) || !slices.Equal(img.Matrix.AxisNames(), []string{matrix.ArchAxis})
+		return img.Name != c.Images[0] || fileNameHasFormat(img) ||
+			!slices.Equal(img.Matrix.AxisNames(), []string{matrix.ArchAxis})
 	})
 }
 
-// makeRoomBesideArch gives the image of such configs an axis for a new variant. They become its value `plain`.
-func (r *run) makeRoomBesideArch(ctx context.Context, c *record, old []render.Rendering) error {
+// addAxisBeforeArch adds the axis `variant` to an image that has only `arch`, so that the new config c can get a cell.
+// The existing configs, old, get the value `plain` and new slugs.
+func (r *run) addAxisBeforeArch(ctx context.Context, c *record, old []render.Rendering) error {
 	img, plain := old[0].Cell.Image, matrix.Pair{Axis: firstAxis, Value: "plain"}
 	for _, o := range old {
 		slug := matrix.Slug(img.Name, append(matrix.Cell{plain}, o.Cell.Values...), o.Cell.Arch, o.Output.Format)
-		r.say(c, "new axis `%s`; the slug %s becomes %s", firstAxis, o.Output.Slug, slug)
+		r.printFor(c, "new axis `%s`; the slug %s becomes %s", firstAxis, o.Output.Slug, slug)
 		r.changeSlug(o.Output.Slug, slug)
 	}
 	r.extendCells(img.Name, 0, plain)
@@ -81,17 +83,19 @@ func (r *run) makeRoomBesideArch(ctx context.Context, c *record, old []render.Re
 	}))
 }
 
-// extendCells gives the cells of an image that the run knows a value on one more axis.
+// extendCells inserts p at index at into the cells of the new and deleted configs of image, because the image gains
+// that axis.
 func (r *run) extendCells(image string, at int, p matrix.Pair) {
-	for _, c := range slices.Concat(r.doomed, r.added) {
+	for _, c := range slices.Concat(r.toRemove, r.added) {
 		if c.image == image {
 			c.cell = slices.Insert(slices.Clone(c.cell), at, p)
 		}
 	}
 }
 
-// withArchAxis returns a definition with an axis for its one architecture. A selector keeps it the usual one, so that
-// only the cells of another one need a line.
+// withArchAxis returns the image definition def with an `arch` axis whose only value is arch. If def has other axes and
+// no `selectors.include`, it also adds a selector for arch, so that only the cells of other architectures need to be
+// listed.
 func withArchAxis(def *yamltree.Node, arch string) *yamltree.Node {
 	hasAxes := len(def.Get("matrix").Keys()) > 0
 	def = axes.WithSection(def, yamledit.Inline(yamledit.List(yamledit.String(arch))), "matrix", matrix.ArchAxis)
@@ -102,7 +106,7 @@ func withArchAxis(def *yamltree.Node, arch string) *yamltree.Node {
 	return def
 }
 
-// withFileParam returns a definition whose `fileName` is a param, with the old name as its default.
+// withFileParam returns a definition whose `fileParamValue` is a param, with the old name as its default.
 func withFileParam(def *yamltree.Node, like render.Rendering) *yamltree.Node {
 	param, old := "file", def.Get("fileName")
 	for like.Names().Params.Get(param) != nil || def.Get("matrix").Get(param) != nil {

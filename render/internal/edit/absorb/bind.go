@@ -19,33 +19,34 @@ import (
 	"tailor/render/internal/edit/spell"
 )
 
-// bind finds the slug of a new config, whose cell exists by now. It was made from the cell like.
-func (r *run) bind(ctx context.Context, c *record, like matrix.Cell) error {
+// bindToOutput makes the cell of the new config c, which must already exist, render to c's file name, and records the
+// slug of that output. like is the cell that c was modeled on.
+func (r *run) bindToOutput(ctx context.Context, c *record, like matrix.Cell) error {
 	find := func() int {
 		return slices.IndexFunc(r.now.configs, func(o render.Rendering) bool {
-			return o.Output.File == filepath.Base(c.Path) && stem(o.Cell) == matrix.Stem(c.image, c.cell)
+			return o.Output.File == filepath.Base(c.Path) && cellStem(o.Cell) == matrix.Stem(c.image, c.cell)
 		})
 	}
 	if find() < 0 {
-		if err := r.reopen(ctx, r.dropName(c, like)); err != nil {
+		if err := r.reopen(ctx, r.dropInheritedName(c, like)); err != nil {
 			return err
 		}
 	}
 	if find() < 0 {
-		if err := r.reopen(ctx, r.nameFile(c)); err != nil {
+		if err := r.reopen(ctx, r.setFileName(c)); err != nil {
 			return err
 		}
 	}
 	i := find()
 	if i < 0 {
-		return cmp.Or(r.now.err, r.misnamed(c))
+		return cmp.Or(r.now.err, r.badNameError(c))
 	}
 	r.setSlug(c, r.now.configs[i].Output.Slug)
 	return nil
 }
 
-// fileName returns the param that names the file of a cell, and its value, if the image has such a param.
-func (r *run) fileName(img *render.Image, cell matrix.Cell) (param string, value *yamltree.Node) {
+// fileParamValue returns the param that names the file of a cell, and its value, if the image has such a param.
+func (r *run) fileParamValue(img *render.Image, cell matrix.Cell) (param string, value *yamltree.Node) {
 	param, _ = fileParam(img)
 	for _, c := range r.now.w.Evaluate(img) {
 		if param != "" && len(cell) > 0 && slices.Equal(c.Values, cell) {
@@ -55,10 +56,12 @@ func (r *run) fileName(img *render.Image, cell matrix.Cell) (param string, value
 	return "", nil
 }
 
-// dropName takes from a new cell the file name that came with a fragment of the cell like. That cell keeps its name.
-func (r *run) dropName(c *record, like matrix.Cell) error {
+// dropInheritedName removes the file name param from the fragment that supplies it to the cell of c, unless the value
+// is a template. If the cell like took its name from the same line, the param moves into like's own fragment, so that
+// like keeps its name.
+func (r *run) dropInheritedName(c *record, like matrix.Cell) error {
 	img := r.now.w.Image(c.image)
-	param, name := r.fileName(img, c.cell)
+	param, name := r.fileParamValue(img, c.cell)
 	if name == nil || name.Has(yamltree.HasTemplate) || !layout.IsFragment(name.Span.File.Path) {
 		return nil
 	}
@@ -70,17 +73,18 @@ func (r *run) dropName(c *record, like matrix.Cell) error {
 		}
 		return spell.Without(root, at)
 	})
-	if _, old := r.fileName(img, like); err != nil || written == nil || old == nil || old.Span != name.Span ||
+	if _, old := r.fileParamValue(img, like); err != nil || written == nil || old == nil || old.Span != name.Span ||
 		slices.Equal(like, c.cell) {
 		return err
 	}
 	return r.setParam(ownFragment(img, like), param, written)
 }
 
-// nameFile sets the param that names the file of a cell, if its image has one.
-func (r *run) nameFile(c *record) error {
+// setFileName sets the param that names the config file to c's file name, in the fragment of c's cell. It does nothing
+// if the image has no such param.
+func (r *run) setFileName(c *record) error {
 	img := r.now.w.Image(c.image)
-	param, old := r.fileName(img, c.cell)
+	param, old := r.fileParamValue(img, c.cell)
 	if param == "" {
 		return nil
 	}
@@ -100,6 +104,7 @@ func (r *run) setParam(fragment, name string, value *yamltree.Node) error {
 	})
 }
 
+// ownFragment returns the path, from the workspace root, of the fragment of img that is named after all values of cell.
 func ownFragment(img *render.Image, cell matrix.Cell) string {
 	return path.Join(img.Dir, cover.Own(img.Matrix, cell).Path)
 }

@@ -28,22 +28,23 @@ type Export struct {
 	Dir    string
 	Drifts []output.Drift
 	Review *exported.Review
-	// Force lets a named config win where it is not clear that its sources do.
+	// Force absorbs a named config even if its sources have changed too, or may have.
 	Force bool
 }
 
 // Choice has the configs to absorb.
 type Choice struct {
 	Files []File
-	// Forgotten are the slugs of deleted configs that only the manifest still has.
+	// Forgotten are the slugs of named configs whose file and cell are both gone, but that the manifest still lists.
 	Forgotten []string
 	// Others are the new and deleted configs that were not named.
 	Others []string
 	// Outdated are the configs that are left alone because only their sources changed.
 	Outdated []string
-	// Merged has the new texts of the configs whose sources changed too, by their paths in the directory.
+	// Merged has the new text of each config whose sources changed too, keyed by its path in the export directory.
 	Merged map[string][]byte
-	// Examined has the configs that were looked at, by these paths. It is true for those that are taken.
+	// Examined has the configs that were compared with their sources, with the same keys as Merged. The value is true
+	// if the config is to be absorbed.
 	Examined map[string]bool
 	// Hint says that the directory has no configs at all, or is "".
 	Hint string
@@ -54,22 +55,22 @@ type chooser struct {
 	Export
 	Choice
 
-	recorded map[string]bundle.Entry
-	hasNames bool // the user has named configs
+	manifest map[string]bundle.Entry // the manifest entries, by path in the export directory
+	hasNames bool                    // the user has named configs
 }
 
 // Choose returns the named configs, or without names those that were edited. The error joins diagnostics.
 func (e Export) Choose(names []render.Arg) (Choice, error) {
-	c := chooser{Export: e, recorded: exported.ManifestEntries(e.Dir), hasNames: len(names) > 0}
+	c := chooser{Export: e, manifest: exported.ManifestEntries(e.Dir), hasNames: len(names) > 0}
 	c.Merged, c.Examined = map[string][]byte{}, map[string]bool{}
-	if len(c.recorded) == 0 && !slices.ContainsFunc(e.Drifts, exists) {
+	if len(c.manifest) == 0 && !slices.ContainsFunc(e.Drifts, exists) {
 		c.Hint = "no configs were exported to `" + diag.Clean(e.Dir) + "`: " + exportFirst
 	}
 	var errs []error
 	drifts, seen := map[string]output.Drift{}, map[string]bool{}
 	for _, d := range e.Drifts {
 		if drifts[d.Path] = d; len(names) == 0 {
-			errs = append(errs, c.unnamed(d))
+			errs = append(errs, c.chooseUnnamed(d))
 		}
 	}
 	if len(names) == 0 {
@@ -81,9 +82,9 @@ func (e Export) Choose(names []render.Arg) (Choice, error) {
 		switch d := drifts[name]; {
 		case seen[full]:
 		case d.Config != nil:
-			errs = append(errs, c.named(d))
+			errs = append(errs, c.chooseConfig(d))
 		default:
-			errs = append(errs, c.unknown(arg, name, d.State == output.NoCell))
+			errs = append(errs, c.chooseUnknown(arg, name, d.State == output.NoCell))
 		}
 		seen[full] = true
 	}
@@ -96,29 +97,32 @@ func (c *chooser) file(d output.Drift) File {
 	return File{Path: c.Review.DisplayPath(d.Path), Text: d.Text, Slug: d.Slug}
 }
 
-func (c *chooser) unnamed(d output.Drift) error {
+// chooseUnnamed handles the config d when the user named no files. New and deleted configs are only listed in Others.
+func (c *chooser) chooseUnnamed(d output.Drift) error {
 	switch f := c.file(d); d.State {
 	case output.FileEdited, output.BothChanged, output.InSync, output.SourcesChanged:
-		return c.named(d)
+		return c.chooseConfig(d)
 	case output.FileDeleted, output.NoCell:
 		c.Others = append(c.Others, f.Path)
 	case output.Unrecorded:
 		if fault := c.Review.Conflict(c.Review.FindingFor(d.Path), false); fault != nil {
 			return fault
 		}
-		return c.named(d) // it is no YAML, which Run reports
+		return c.chooseConfig(d) // it is no YAML, which Run reports
 	default:
 	}
 	return nil
 }
 
-func (c *chooser) named(d output.Drift) error {
+// chooseConfig handles the config of an existing cell. It adds d to Files if it was edited or deleted, and to Outdated
+// if only its sources changed. It returns an error if both changed and conflict, unless Force is set.
+func (c *chooser) chooseConfig(d output.Drift) error {
 	f := c.file(d)
 	if d.Text == nil {
 		c.Files = append(c.Files, f)
 		return c.checkDeleted(d)
 	}
-	f.added, f.dropped = c.notes(d)
+	f.added, f.dropped = c.editedComments(d)
 	switch found := c.Review.FindingFor(d.Path); {
 	case d.State == output.InSync && len(f.added)+len(f.dropped) == 0:
 		c.Examined[d.Path] = false
@@ -141,15 +145,16 @@ func (c *chooser) named(d output.Drift) error {
 	return nil
 }
 
-// unknown takes a named file that no cell makes. name is its path in the directory, or "" if it is outside.
-func (c *chooser) unknown(arg render.Arg, name string, isConfig bool) error {
+// chooseUnknown handles a named file that no cell renders, which is normally a new config. name is its path in the
+// export directory, or "" if it is outside. isConfig says that the file is already known to be a config.
+func (c *chooser) chooseUnknown(arg render.Arg, name string, isConfig bool) error {
 	f := File{Path: filepath.Clean(arg.Value), Images: c.imagesIn(path.Dir(name))}
 	fail := func(what, help string) error {
 		d := diag.New(CodeNoConfig, arg.Span, "`"+arg.Value+"` "+what, help)
 		return &d
 	}
 	info, err := os.Stat(f.Path)
-	switch past := c.recorded[name]; {
+	switch past := c.manifest[name]; {
 	case errors.Is(err, fs.ErrNotExist) && past.ConfigEntry != nil:
 		c.Forgotten = append(c.Forgotten, past.Slug)
 		return nil
@@ -167,10 +172,11 @@ func (c *chooser) unknown(arg render.Arg, name string, isConfig bool) error {
 			"delete the file, or bring the cell back with `"+c.Review.ForceCommand("absorb", f.Path)+"`")
 	}
 	c.Examined[name] = true
-	return c.newFile(f, isConfig || c.Review.FindingFor(name) != nil)
+	return c.addNewConfig(f, isConfig || c.Review.FindingFor(name) != nil)
 }
 
-func (c *chooser) newFile(f File, isConfig bool) (err error) {
+// addNewConfig reads f and adds it to Files. Unless isConfig is set, f must have a top-level key of Image Customizer.
+func (c *chooser) addNewConfig(f File, isConfig bool) (err error) {
 	if f.Text, err = os.ReadFile(f.Path); err != nil {
 		return f.fault(render.CodeRead, "cannot read `"+f.Path+"`: "+diag.Cause(err), "")
 	}
@@ -209,9 +215,10 @@ func (e Export) FromRoot(name string) string {
 	return name
 }
 
-// notes returns the comments that were added to a config and dropped from it, unless an export has printed it.
-func (c *chooser) notes(d output.Drift) (added, dropped []string) {
-	if past := c.recorded[d.Path]; past.SHA256 == bundle.Sum(d.Text) && past.Old == "" {
+// editedComments returns the comments that the user added to and removed from the config d. There are none if the file
+// is exactly as an export wrote it.
+func (c *chooser) editedComments(d output.Drift) (added, dropped []string) {
+	if past := c.manifest[d.Path]; past.SHA256 == bundle.Sum(d.Text) && past.Old == "" {
 		return nil, nil
 	}
 	return c.Review.CommentChanges(d)

@@ -12,8 +12,8 @@ import (
 	"tailor/render/internal/edit/tidy"
 )
 
-// describe writes a line for each change: what it is, which cells have it, and where it went.
-func (r *run) describe(placed []placement.Placed) {
+// printPlacements writes a line for each change: what it is, which cells have it, and where it went.
+func (r *run) printPlacements(placed []placement.Placed) {
 	rows := make([][]string, len(placed))
 	describers := map[*render.Image]func([]matrix.Cell) string{}
 	for i, p := range placed {
@@ -21,7 +21,7 @@ func (r *run) describe(placed []placement.Placed) {
 		if describers[img] == nil {
 			describers[img] = matrix.Describer(img.Cells)
 		}
-		rows[i] = []string{diag.Clean(p.Change), r.cells(p, describers[img]), diag.Clean(r.places(p))}
+		rows[i] = []string{diag.Clean(p.Change), r.describeCells(p, describers[img]), diag.Clean(r.describeLocations(p))}
 	}
 	for _, line := range diag.Columns(rows, "   ") {
 		fmt.Fprintln(&r.out, strings.TrimRight(line, " "))
@@ -36,7 +36,9 @@ func (r *run) noteBarriers(all []tidy.Barrier) {
 	}
 }
 
-func (r *run) cells(p placement.Placed, describe func([]matrix.Cell) string) string {
+// describeCells says which cells have the change p, as in "in all 4 cells" or "in 2 of 4 cells: ...". describe formats
+// a subset of the cells.
+func (r *run) describeCells(p placement.Placed, describe func([]matrix.Cell) string) string {
 	img := p.Cells[0].Image
 	all := diag.Count(len(img.Cells), "cell")
 	if len(r.now.w.Images) > 1 {
@@ -55,7 +57,8 @@ func (r *run) cells(p placement.Placed, describe func([]matrix.Cell) string) str
 	return fmt.Sprintf("in %d of %s: %s", len(some), all, describe(some))
 }
 
-func (r *run) places(p placement.Placed) string {
+// describeLocations lists the first few source locations of the change p, as "file:line" or "file (removed)".
+func (r *run) describeLocations(p placement.Placed) string {
 	shown := make([]string, len(p.Places))
 	for i, place := range p.Places {
 		if shown[i] = r.set.Shown(place.File); place.Line > 0 {

@@ -21,9 +21,9 @@ import (
 	"tailor/render/internal/edit/axes"
 )
 
-// formatOf returns the format that a config and its base configs are written for, or "". data returns the configs of
-// cells by their paths.
-func (r *run) formatOf(c render.Rendering, data func(name string) *yamltree.Node) string {
+// intendedFormat returns the output format that c and its base configs are written for, or "". data returns the config
+// of a cell by its path; a base config for which it returns nil is read from disk.
+func (r *run) intendedFormat(c render.Rendering, data func(name string) *yamltree.Node) string {
 	chain := ic.Chain(c.Path(), func(name string) *yamltree.Node {
 		config := data(name)
 		if info, err := os.Stat(r.set.Absolute(name)); config == nil && err == nil && info.Mode().IsRegular() &&
@@ -38,27 +38,30 @@ func (r *run) formatOf(c render.Rendering, data func(name string) *yamltree.Node
 
 func (s *state) dataAt(name string) *yamltree.Node { return s.byPath[name].Config }
 
-// newFormat returns the format that the cell of a config must get, because the config is new or now says so; or "".
+// newFormat returns the output format that c's cell must switch to, because the config is new or was edited for another
+// format. It returns "" if the format stays.
 func (r *run) newFormat(c render.Rendering) string {
-	format := r.formatOf(c, func(name string) *yamltree.Node { return r.want(r.now.byPath[name]) })
+	format := r.intendedFormat(c, func(name string) *yamltree.Node { return r.wantedConfig(r.now.byPath[name]) })
 	switch {
 	case len(c.Cell.Outputs) > 1 || format == c.Output.Format || !slices.Contains(matrix.Formats, format):
 		return ""
-	case !r.isNewCell(c.Cell) && format == r.formatOf(c, r.before.dataAt):
+	case !r.isNewCell(c.Cell) && format == r.intendedFormat(c, r.before.dataAt):
 		return ""
 	}
-	// Where the image has such a config in another format, as with an `iso:` for all cells, a section does not decide.
-	if ic.FieldFormat.In(r.want(c)) == nil && slices.ContainsFunc(r.before.configs, func(old render.Rendering) bool {
+	// If the image has such a config in another format, as with an `iso:` for all cells, a section does not decide.
+	isPrecedent := func(old render.Rendering) bool {
 		return old.Cell.Image.Name == c.Cell.Image.Name && old.Output.Format == c.Output.Format &&
-			r.formatOf(old, r.before.dataAt) == format
-	}) {
+			r.intendedFormat(old, r.before.dataAt) == format
+	}
+	if ic.FieldFormat.In(r.wantedConfig(c)) == nil && slices.ContainsFunc(r.before.configs, isPrecedent) {
 		return ""
 	}
 	return format
 }
 
-// changeFormats edits `outputs` for the configs that name another format: where the old one is written if all its cells
-// change alike, else in the fragment of the cell.
+// changeFormats edits `outputs` for the configs that are written for another format. If all cells that share an
+// `outputs` entry switch to the same format, it edits that entry; otherwise it overrides it in the fragment of the
+// cell.
 func (r *run) changeFormats(ctx context.Context) error {
 	formats, votes := map[string]string{}, map[source.Span]map[string]bool{}
 	origin := func(c render.Rendering) source.Span {
@@ -66,7 +69,7 @@ func (r *run) changeFormats(ctx context.Context) error {
 	}
 	for _, c := range r.now.configs {
 		format := r.newFormat(c)
-		if format != "" && (namesFormat(c.Cell.Image) || r.keepsOutputs) {
+		if format != "" && (fileNameHasFormat(c.Cell.Image) || r.keepsOutputs) {
 			fmt.Fprintln(&r.out, diag.Clean(c.Output.File+": it is written for "+format+"; change `outputs` yourself"))
 		} else if format != "" {
 			formats[c.Output.Slug] = format
@@ -88,15 +91,16 @@ func (r *run) changeFormats(ctx context.Context) error {
 	return r.reopen(ctx, err)
 }
 
-// namesFormat reports whether the configs of an image would get other names with another format.
-func namesFormat(img *render.Image) bool {
+// fileNameHasFormat reports whether the configs of an image would get other names with another format.
+func fileNameHasFormat(img *render.Image) bool {
 	name := img.Node().Get("fileName")
 	return name.IsNull() || slices.ContainsFunc(template.Names(name.Value), func(name string) bool {
 		return name == "format" || name == "slug"
 	})
 }
 
-// setFormat gives a cell another format. The old one is written at origin, and with inPlace no cell keeps it.
+// setFormat changes the output format of c's cell. origin is the location of the old format. inPlace says that no cell
+// keeps the old format, so that it can be replaced there instead of overridden.
 func (r *run) setFormat(c render.Rendering, format string, origin source.Span, inPlace bool) error {
 	img := c.Cell.Image
 	slug := matrix.Slug(img.Name, c.Cell.Values, c.Cell.Arch, format)
@@ -109,7 +113,7 @@ func (r *run) setFormat(c render.Rendering, format string, origin source.Span, i
 	if inPlace = inPlace && inLayer; inPlace {
 		file = origin.File.Path
 	} else if len(c.Cell.Values) > 0 {
-		file, at = cellFragment(c.Cell), nil
+		file, at = fragmentForOutputs(c.Cell), nil
 	}
 	if file != img.Path {
 		at = nil
@@ -130,9 +134,10 @@ func (r *run) setFormat(c render.Rendering, format string, origin source.Span, i
 	})
 }
 
-// cellFragment returns the fragment of a cell alone: that of its first value, if nothing that applies later has
-// outputs.
-func cellFragment(c *render.Cell) string {
+// fragmentForOutputs returns the fragment in which to override `outputs` for c alone. That is the fragment of c's first
+// value if no other cell has the value, it is not an architecture, and c's output is not set in a fragment. Otherwise
+// it is the fragment of the whole cell.
+func fragmentForOutputs(c *render.Cell) string {
 	first := c.Values[0]
 	hasFirst := func(other matrix.Cell) bool { return other[0] == first && !slices.Equal(other, c.Values) }
 	isInFragment := func(n *yamltree.Node) bool { return n != nil && layout.IsFragment(n.Span.File.Path) }

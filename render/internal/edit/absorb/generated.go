@@ -13,8 +13,8 @@ import (
 	"tailor/render/internal/edit/prove"
 )
 
-// renameGenerated updates the entries of `generated:` that spell out the old value, if a cell now names such a file by
-// the new one. An entry stays beside its new form if a cell still needs it.
+// renameGenerated updates the entries of `generated:` that contain the old value, if a cell refers to such a file by
+// the new name. If a cell still needs the old entry, the new one is added after it.
 func (n *renaming) renameGenerated(ctx context.Context) error {
 	cells, err := prove.Cells(ctx, n.set)
 	if err != nil {
@@ -28,7 +28,7 @@ func (n *renaming) renameGenerated(ctx context.Context) error {
 			}
 		}
 	}
-	word := prove.Word(n.old.Value)
+	word := prove.WordRegexp(n.old.Value)
 	inList := func(dir string) func(*yamltree.Node) *yamltree.Node {
 		covers := func(entry string, names []string) bool {
 			globs := []string{path.Join(layout.EscapeGlob(dir), entry)}

@@ -11,17 +11,17 @@ import (
 	"tailor/render/internal/edit/prove"
 )
 
-// attempt calls edit with a new run. If the proof refuses the change of some files, it starts anew and spares them. If
-// a run fails that has changed `outputs`, it starts anew without that. If no attempt passes, the error is the last
-// refusal.
-func attempt(ctx context.Context, set *changeset.Set, edit func(*run) error) (*run, error) {
+// runWithRetries calls edit with a new run. If the proof refuses changes to some files, it resets set and retries with
+// those files read-only. If a run fails after changing `outputs`, it retries without changing them. If no attempt
+// succeeds, it returns the last refusal, or else the last error.
+func runWithRetries(ctx context.Context, set *changeset.Set, edit func(*run) error) (*run, error) {
 	var refused error
-	for spared, isRetry := map[string]bool{}, false; ; isRetry = true {
-		r, err := begin(ctx, set)
+	for readOnly, isRetry := map[string]bool{}, false; ; isRetry = true {
+		r, err := newRun(ctx, set)
 		if err != nil {
 			return nil, err
 		}
-		r.readOnlyFiles, r.keepsOutputs = maps.Clone(spared), isRetry
+		r.readOnlyFiles, r.keepsOutputs = maps.Clone(readOnly), isRetry
 		err = edit(r)
 		r.now.w.Close()
 		if err == nil {
@@ -30,10 +30,10 @@ func attempt(ctx context.Context, set *changeset.Set, edit func(*run) error) (*r
 		if refusal, ok := errors.AsType[*prove.Refusal](err); ok && !r.changedFormats() {
 			refused = err
 			for _, name := range refusal.Files {
-				spared[name] = true
+				readOnly[name] = true
 			}
 		}
-		if len(spared) == len(r.readOnlyFiles) && !r.changedFormats() {
+		if len(readOnly) == len(r.readOnlyFiles) && !r.changedFormats() {
 			return nil, cmp.Or(refused, err)
 		}
 		set.Reset()
@@ -59,7 +59,8 @@ func (r *run) goals() map[string]prove.Goal {
 	return goals
 }
 
-// prove checks the set. The files that only removed, renamed and edited cells included may go.
+// prove completes in with the removed cells and runs [prove.Check]. Files that removed, renamed or edited cells
+// included are candidates for deletion.
 func (r *run) prove(ctx context.Context, in prove.Intent) (err error) {
 	if r.before.err != nil && r.now.err != nil {
 		return r.before.err

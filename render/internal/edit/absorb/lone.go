@@ -20,30 +20,31 @@ import (
 // firstAxis is the axis that an image gets with its second config.
 const firstAxis = "variant"
 
-// cellFor is guess, also for a config beside the only one of an image.
-func (r *run) cellFor(ctx context.Context, c *record) (guess, error) {
+// findCell is like guessCell, but first changes the image definition if it cannot express the new config c: it may add
+// the axis `arch` or `variant`, or change `fileParamValue`.
+func (r *run) findCell(ctx context.Context, c *record) (cellGuess, error) {
 	if lone, ok := r.loneConfig(c); !ok || differInArch(c, lone) {
-		if err := r.makeRoomForArch(ctx, c); err != nil {
-			return guess{}, err
+		if err := r.ensureArchAxis(ctx, c); err != nil {
+			return cellGuess{}, err
 		}
 	}
-	g, err := r.guess(c)
+	g, err := r.guessCell(c)
 	lone, ok := r.loneConfig(c)
-	switch byArch := r.byArchAlone(c); {
+	switch byArch := r.archOnlyConfigs(c); {
 	case err != nil && ok:
-		err = r.makeRoom(ctx, c, lone)
+		err = r.extendLoneImage(ctx, c, lone)
 	case err != nil && len(byArch) > 0:
-		err = r.makeRoomBesideArch(ctx, c, byArch)
+		err = r.addAxisBeforeArch(ctx, c, byArch)
 	default:
 		return g, err
 	}
 	if err != nil {
 		return g, err
 	}
-	if err := r.makeRoomForArch(ctx, c); err != nil {
+	if err := r.ensureArchAxis(ctx, c); err != nil {
 		return g, err
 	}
-	return r.guess(c)
+	return r.guessCell(c)
 }
 
 // differInArch reports whether the names of two configs differ in the architecture alone.
@@ -53,7 +54,8 @@ func differInArch(c *record, other render.Rendering) bool {
 	return rest == others && arch != other.Cell.Arch
 }
 
-// loneConfig returns the config that is most like a new one, among those with a fixed `fileName` and no axes.
+// loneConfig returns the config most similar to c, among the images that c may belong to and that have no axes and a
+// literal `fileParamValue`.
 func (r *run) loneConfig(c *record) (lone render.Rendering, ok bool) {
 	content, best := items.ContentOf(c.want), -1.0
 	for _, o := range r.now.configs {
@@ -69,23 +71,23 @@ func (r *run) loneConfig(c *record) (lone render.Rendering, ok bool) {
 	return lone, best >= 0
 }
 
-// makeRoom lets the image of a lone config have the name of a new one: in its place if it was deleted, else as the
-// value of a first axis.
-func (r *run) makeRoom(ctx context.Context, c *record, lone render.Rendering) error {
+// extendLoneImage lets an image whose only config is lone render the new config c. If lone was deleted,
+// `fileParamValue` becomes c's name. Otherwise the image gets the axis `variant`, whose values are the file names.
+func (r *run) extendLoneImage(ctx context.Context, c *record, lone render.Rendering) error {
 	e, extension := r.editor(lone.Cell.Image.Name), path.Ext(lone.Output.File)
 	named := func(def *yamltree.Node, name string) *yamltree.Node {
 		return yamledit.With(def, yamledit.Keys("fileName"), yamledit.String(strings.TrimSuffix(name, ".yaml")))
 	}
-	if r.doomedAt(e.Image.Name, nil) != nil {
+	if r.deletedConfigOf(e.Image.Name, nil) != nil {
 		rename := func(def *yamltree.Node) *yamltree.Node { return named(def, filepath.Base(c.Path)) }
 		return r.reopen(ctx, e.EditDefinition(rename))
 	}
 	cell := matrix.Cell{{Axis: firstAxis, Value: strings.TrimSuffix(lone.Output.File, extension)}}
 	if !matrix.ValidName(cell[0].Value) {
-		return r.misnamed(c)
+		return r.badNameError(c)
 	}
 	slug := matrix.Slug(e.Image.Name, cell, lone.Cell.Arch, lone.Output.Format)
-	r.say(c, "new axis `%s`; the slug %s becomes %s", firstAxis, lone.Output.Slug, slug)
+	r.printFor(c, "new axis `%s`; the slug %s becomes %s", firstAxis, lone.Output.Slug, slug)
 	r.changeSlug(lone.Output.Slug, slug)
 	axes := yamledit.Map(firstAxis, yamledit.Inline(yamledit.List(yamledit.String(cell[0].Value))))
 	return r.reopen(ctx, e.EditDefinition(func(def *yamltree.Node) *yamltree.Node {

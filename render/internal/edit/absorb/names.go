@@ -16,7 +16,8 @@ import (
 	"tailor/render/internal/edit/cover"
 )
 
-// fileParam returns the param that is the whole `fileName` of an image, with the extension after it, or "".
+// fileParam splits a `fileParamValue` that is one param and an optional extension: for `${file}.yaml` it returns "file"
+// and ".yaml". For any other `fileParamValue`, including an axis or a built-in name, it returns empty strings.
 func fileParam(img *render.Image) (param, extension string) {
 	n := img.Node().Get("fileName")
 	if n == nil {
@@ -30,8 +31,8 @@ func fileParam(img *render.Image) (param, extension string) {
 	return parts[1].Text, parts[2].Text
 }
 
-// patternOf returns the name of a config with `${axis}` in place of the values of its cell.
-func patternOf(c render.Rendering) string {
+// fileNamePattern returns the name of a config with `${axis}` in place of the values of its cell.
+func fileNamePattern(c render.Rendering) string {
 	img, open := c.Cell.Image, slices.Clone(c.Cell.Values)
 	names := c.Names()
 	for i := range open {
@@ -51,25 +52,26 @@ func patternOf(c render.Rendering) string {
 	return strings.TrimSuffix(n.Value, extension) + extension
 }
 
-// readName returns the cells that a file name can stand for, if it is built like that of a config.
-func readName(name string, like render.Rendering) []matrix.Cell {
+// cellsForFileName returns the cells that could have the file name name, assuming that it follows the same pattern as
+// the file name of like.
+func cellsForFileName(name string, like render.Rendering) []matrix.Cell {
 	if param, _ := fileParam(like.Cell.Image); param == "" {
-		return match(patternOf(like), name, like.Cell.Values)
+		return matchCells(fileNamePattern(like), name, like.Cell.Values)
 	}
-	// Any name will do. Look for the values among the words, and else take the whole name for one.
+	// A param allows any file name. Look for axis values among its words, and also try the whole name as one value.
 	dir, values := like.Cell.Image.Dir, like.Cell.Values
 	arch, words := importer.Arch(dir, layout.Stem(name))
 	_, pattern := importer.Arch(dir, layout.Stem(like.Output.File))
-	out := match(patternOf(like), name, values)
+	out := matchCells(fileNamePattern(like), name, values)
 	pattern = "-" + pattern + "-"
 	for _, p := range values {
 		if p.Axis != matrix.ArchAxis {
 			pattern = strings.Replace(pattern, "-"+p.Value+"-", "-${"+p.Axis+"}-", 1)
-			out = slices.Concat(out, match(template.Ref(p.Axis), words, values),
-				match(template.Ref(p.Axis), words+"-"+arch, values))
+			out = slices.Concat(out, matchCells(template.Ref(p.Axis), words, values),
+				matchCells(template.Ref(p.Axis), words+"-"+arch, values))
 		}
 	}
-	out = append(out, match(pattern, "-"+words+"-", values)...)
+	out = append(out, matchCells(pattern, "-"+words+"-", values)...)
 	if i := slices.Index(like.Cell.Image.Matrix.AxisNames(), matrix.ArchAxis); i >= 0 {
 		if all := like.Cell.Image.Matrix[i].Values; arch == "" && !slices.Contains(all, matrix.DefaultArch) {
 			arch = all[0]
@@ -81,8 +83,9 @@ func readName(name string, like render.Rendering) []matrix.Cell {
 	return out
 }
 
-// match returns the cells for which a pattern gives a text. They have the values of cell on the other axes.
-func match(pattern, text string, cell matrix.Cell) (out []matrix.Cell) {
+// matchCells returns the cells for which pattern expands to text. On axes that pattern does not use, they have the
+// values of cell.
+func matchCells(pattern, text string, cell matrix.Cell) (out []matrix.Cell) {
 	names := template.Names(pattern)
 	for _, values := range template.Match(pattern, text, cover.Allows) {
 		next := slices.Clone(cell)

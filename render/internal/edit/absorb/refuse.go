@@ -9,14 +9,15 @@ import (
 
 const exportFirst = "run `tailor export` first, or name the directory of the configs with `--output-dir`"
 
-// checkDeleted refuses a missing config that was never there, or whose sources have changed since it was.
+// checkDeleted returns an error if the missing config d was never exported or, unless Force is set, if its sources have
+// changed since the export.
 func (c *chooser) checkDeleted(d output.Drift) error {
 	c.Review.JudgeMissing([]string{d.Path})
-	f, past, now := c.file(d), c.recorded[d.Path], d.Config.Entry()
+	f, past, now := c.file(d), c.manifest[d.Path], d.Config.Entry()
 	isChanged := past.ConfigEntry != nil && past.SHA256 != now.SHA256 && past.Data != now.Data
 	if last := c.Review.FindingFor(d.Path).Last; last != nil {
 		isChanged = len(exported.DescribeChanges(last, d.Config.Text)) > 0
-	} else if d.State == output.NeverExported && (len(c.recorded) > 0 || !slices.ContainsFunc(c.Drifts, exists)) {
+	} else if d.State == output.NeverExported && (len(c.manifest) > 0 || !slices.ContainsFunc(c.Drifts, exists)) {
 		return f.fault(CodeNoConfig, "`"+f.Path+"` does not exist, and was never exported", exportFirst)
 	}
 	if !isChanged || c.Force {

@@ -14,7 +14,7 @@ import (
 // joined or moved, so it edits the sources until they have the configs that they had. It returns lines that say what
 // it did.
 func Remove(ctx context.Context, set *changeset.Set, image string, pair matrix.Pair) (string, error) {
-	r, err := attempt(ctx, set, func(r *run) error { return r.removeValue(ctx, image, pair) })
+	r, err := runWithRetries(ctx, set, func(r *run) error { return r.removeValue(ctx, image, pair) })
 	if err != nil {
 		return "", err
 	}
@@ -35,5 +35,5 @@ func (r *run) removeValue(ctx context.Context, image string, pair matrix.Pair) e
 	if err := r.reopen(ctx, r.editor(image).RemoveValue(pair.Axis, pair.Value)); err != nil {
 		return err
 	}
-	return r.finish(ctx)
+	return r.placeAndProve(ctx)
 }

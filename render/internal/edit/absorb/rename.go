@@ -22,12 +22,12 @@ import (
 // Rename gives a value of an axis of an image another name, or the axis itself if old has no value. It proves that
 // nothing changes but texts with that value in its cells, and returns lines that say what does.
 func Rename(ctx context.Context, set *changeset.Set, image string, old matrix.Pair, name string) (string, error) {
-	r, err := begin(ctx, set)
+	r, err := newRun(ctx, set)
 	if err != nil {
 		return "", err
 	}
 	defer func() { r.now.w.Close() }()
-	n := &renaming{run: r, images: []string{image}, old: old, name: name, said: map[string]bool{"": true}}
+	n := &renaming{run: r, images: []string{image}, old: old, name: name, printed: map[string]bool{"": true}}
 	goals := map[string]prove.Goal{}
 	if old.Value == "" {
 		err = r.editor(image).RenameAxis(old.Axis, name)
@@ -37,7 +37,7 @@ func Rename(ctx context.Context, set *changeset.Set, image string, old matrix.Pa
 	if err := r.reopen(ctx, err); err != nil {
 		return "", cmp.Or(r.before.err, err)
 	}
-	for _, c := range r.now.all { // a cell did not render if its included files were moved first
+	for _, c := range r.now.all { // a cell may have failed to render before, if the user moved its included files first
 		if _, ok := goals[c.Output.Slug]; !ok && r.before.err != nil && r.before.bySlug[c.Output.Slug].Cell == nil {
 			goals[c.Output.Slug] = prove.Goal{}
 		}
@@ -46,17 +46,18 @@ func Rename(ctx context.Context, set *changeset.Set, image string, old matrix.Pa
 	return r.out.String() + r.notes, err
 }
 
-// renaming knows which texts a [Rename] may change.
+// renaming is the state of [Rename]. It also decides for the proof which texts may change.
 type renaming struct {
 	*run
 
-	images []string // the named one, and those that follow it
-	old    matrix.Pair
-	name   string
-	said   map[string]bool // the paths whose change was printed
+	images  []string // the named image, and those that refer to a renamed parent through the axis
+	old     matrix.Pair
+	name    string
+	printed map[string]bool // the paths whose change was printed
 }
 
-// renameValue renames the value, also in the slugs by which other cells name their parents. It adds the goals of both.
+// renameValue renames the value, also in the slugs by which other cells refer to their parents. It adds a goal to goals
+// for each renamed cell and each such child.
 func (n *renaming) renameValue(ctx context.Context, goals map[string]prove.Goal) error {
 	cells, err := prove.Cells(ctx, n.set)
 	if err != nil {
@@ -65,43 +66,46 @@ func (n *renaming) renameValue(ctx context.Context, goals map[string]prove.Goal)
 	for again := true; again; {
 		again = false
 		for _, c := range cells {
-			if n.slugOf(c.Rendering) == c.Output.Slug && slices.Contains(c.Cell.Values, n.old) &&
+			if n.slugAfterRename(c.Rendering) == c.Output.Slug && slices.Contains(c.Cell.Values, n.old) &&
 				slices.ContainsFunc(c.Parents, n.isNamedByAxis) {
 				n.images, again = append(n.images, c.Cell.Image.Name), true
 				fmt.Fprintf(&n.out, "%s names its parent by `%s`, and gets the new name too\n", c.Cell.Image.Name, n.old.Axis)
 			}
 		}
 	}
-	if err := n.renameIn(cells, goals); err != nil {
+	if err := n.renameInSources(cells, goals); err != nil {
 		return err
 	}
 	return n.renameGenerated(ctx)
 }
 
-// isNamedByAxis reports whether a parent gets another slug, and its child spells that with its own value of the axis.
+// isNamedByAxis reports whether the parent p gets a new slug and its child refers to it with `${AXIS}`, so that the
+// child's value must be renamed too.
 func (n *renaming) isNamedByAxis(p bundle.Parent) bool {
-	return n.slugOf(p.Rendering) != p.Output.Slug && strings.Contains(p.At.Span.Text(), "${"+n.old.Axis+"}")
+	return n.slugAfterRename(p.Rendering) != p.Output.Slug && strings.Contains(p.At.Span.Text(), "${"+n.old.Axis+"}")
 }
 
-func (n *renaming) renameIn(cells []bundle.Config, goals map[string]prove.Goal) error {
+// renameInSources renames the value in n.images and in the references to renamed parents. It adds a goal for each of
+// cells that is affected.
+func (n *renaming) renameInSources(cells []bundle.Config, goals map[string]prove.Goal) error {
 	references := map[source.Span]*render.Image{}
 	for _, c := range cells {
-		changes := n.slugOf(c.Rendering) != c.Output.Slug
+		changes := n.slugAfterRename(c.Rendering) != c.Output.Slug
 		for _, parent := range c.Parents {
-			if n.slugOf(parent.Rendering) != parent.Output.Slug {
+			if n.slugAfterRename(parent.Rendering) != parent.Output.Slug {
 				references[parent.At.Span], changes = parent.Cell.Image, true
 			}
 		}
 		if changes {
-			goals[n.slugOf(c.Rendering)] = prove.Goal{Was: c.Output.Slug, Renames: n.text}
+			goals[n.slugAfterRename(c.Rendering)] = prove.Goal{Was: c.Output.Slug, Renames: n.allowsChange}
 		}
 	}
 	for at, parent := range references {
-		if n.before.w.File(at.File.Path) == nil { // it stands in a base config or a script, and the proof says so
+		if n.before.w.File(at.File.Path) == nil { // the reference is in a base config or a script; the proof reports it
 			continue
 		}
 		if err := n.set.Edit(at.File.Path,
-			func(root *yamltree.Node) *yamltree.Node { return n.inSlugs(root, at, parent) }); err != nil {
+			func(root *yamltree.Node) *yamltree.Node { return n.renameInReference(root, at, parent) }); err != nil {
 			return err
 		}
 	}
@@ -112,8 +116,8 @@ func (n *renaming) renameIn(cells []bundle.Config, goals map[string]prove.Goal) 
 	return err
 }
 
-// slugOf returns the slug that a cell has afterwards.
-func (n *renaming) slugOf(r render.Rendering) string {
+// slugAfterRename returns the slug that a cell has afterwards.
+func (n *renaming) slugAfterRename(r render.Rendering) string {
 	cell := slices.Clone(r.Cell.Values)
 	if i := slices.Index(cell, n.old); i >= 0 && slices.Contains(n.images, r.Cell.Image.Name) {
 		cell[i].Value = n.name
@@ -121,8 +125,9 @@ func (n *renaming) slugOf(r render.Rendering) string {
 	return matrix.Slug(r.Cell.Image.Name, cell, r.Cell.Arch, r.Output.Format)
 }
 
-// inSlugs renames the value in each text that equals a reference, such as the same path under `generated:`.
-func (n *renaming) inSlugs(root *yamltree.Node, reference source.Span, parent *render.Image) *yamltree.Node {
+// renameInReference returns root with the value renamed in the text at reference, which contains a slug of the image
+// parent. Equal texts, such as the same path under `generated:`, are renamed too.
+func (n *renaming) renameInReference(root *yamltree.Node, reference source.Span, parent *render.Image) *yamltree.Node {
 	at := 1 + slices.Index(parent.Matrix.AxisNames(), n.old.Axis)
 	return yamledit.RewriteScalars(root, func(text string) string {
 		dir, file := path.Split(text)
@@ -134,16 +139,16 @@ func (n *renaming) inSlugs(root *yamltree.Node, reference source.Span, parent *r
 	})
 }
 
-// text reports whether two texts are equal, but for the new name in place of the old one.
-// It prints the first change at each path.
-func (n *renaming) text(at, was, now string) bool {
+// allowsChange reports whether now equals was, except that the new name may replace occurrences of the old value. It is
+// the Renames function of a [prove.Goal], and prints the first change for each path at.
+func (n *renaming) allowsChange(at, was, now string) bool {
 	if was == now {
 		return true
 	}
 	if strings.ReplaceAll(was, n.old.Value, n.name) != now {
 		if strings.ReplaceAll(was, n.old.Value, n.name) != strings.ReplaceAll(now, n.old.Value, n.name) && at == "" &&
 			!strings.Contains(n.name, n.old.Value) {
-			return false // without a pattern, because each input is tried against each other
+			return false // skip the regexp, because this is called for every pair of inputs
 		}
 		old := regexp.QuoteMeta(n.old.Value)
 		either := strings.ReplaceAll(regexp.QuoteMeta(was), old, "(?:"+old+"|"+regexp.QuoteMeta(n.name)+")")
@@ -154,8 +159,8 @@ func (n *renaming) text(at, was, now string) bool {
 	if strings.Contains(was, "\n") {
 		was, now = n.old.Value, n.name
 	}
-	if !n.said[at] {
-		n.said[at] = true
+	if !n.printed[at] {
+		n.printed[at] = true
 		fmt.Fprintf(&n.out, "%s: %s → %s\n", at, was, now)
 	}
 	return true

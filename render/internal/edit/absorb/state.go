@@ -10,7 +10,7 @@ import (
 	"tailor/render/internal/edit/prove"
 )
 
-// state is a rendered workspace, with the cells that `skip` leaves out.
+// state is a rendered workspace, including the cells that `skip` leaves out.
 type state struct {
 	w       *render.Workspace
 	configs []render.Rendering
@@ -21,8 +21,8 @@ type state struct {
 	err     error             // the errors among them
 }
 
-// open renders the workspace of a set. The caller closes it.
-func open(ctx context.Context, set *changeset.Set) (*state, error) {
+// renderState renders the workspace of a set. The caller closes it.
+func renderState(ctx context.Context, set *changeset.Set) (*state, error) {
 	w, err := set.Open(ctx, nil)
 	if err != nil {
 		return nil, err
@@ -30,7 +30,7 @@ func open(ctx context.Context, set *changeset.Set) (*state, error) {
 	faults := func() []diag.Diagnostic {
 		all := w.Report().All()
 		for i := 0; i < len(all) && len(set.Changes()) > 0; i++ {
-			all[i].Notes = append(slices.Clip(all[i].Notes), prove.Unwritten)
+			all[i].Notes = append(slices.Clip(all[i].Notes), prove.UnwrittenNote)
 		}
 		return all
 	}
@@ -60,12 +60,13 @@ func (s *state) add(plan *render.Plan) {
 	}
 }
 
-// reopen renders the workspace again after a step that changed the set, unless that step has failed.
+// reopen renders the workspace again after a step has changed the set. step is the error of that step; if it is not
+// nil, reopen only returns it.
 func (r *run) reopen(ctx context.Context, step error) error {
 	if step != nil {
 		return step
 	}
-	now, err := open(ctx, r.set)
+	now, err := renderState(ctx, r.set)
 	if err == nil {
 		r.now.w.Close()
 		r.now = now

@@ -75,7 +75,8 @@ func (a *addition) add(ctx context.Context, what render.Arg) error {
 		a.report.Add(problem.Usage(what.Span, "cannot add `"+kind+"`", "write `image`, `axis` or `fragment`"))
 		return nil
 	}
-	a.report.Add(problem.Usage(what.Span, "`tailor add "+kind+"` takes "+takes[0], "write `tailor add "+kind+" "+takes[1]+"`"))
+	a.report.Add(problem.Usage(what.Span, "`tailor add "+kind+"` takes "+takes[0],
+		"write `tailor add "+kind+" "+takes[1]+"`"))
 	return nil
 }
 

@@ -131,7 +131,7 @@ func (im *Import) read(ctx context.Context) error {
 			if isImage(im.onDisk(name)) {
 				help = "`tailor absorb` adds a config to that image; to import again, move it and its `by-*` directories away"
 			}
-			im.Report.Add(diag.New(changeset.CodeThere, source.NewPath(name).Whole(),
+			im.Report.Add(diag.New(changeset.CodeExists, source.NewPath(name).Whole(),
 				"`"+im.Set.Shown(name)+"` is there already", help))
 		}
 	}

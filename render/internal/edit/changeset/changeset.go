@@ -31,7 +31,7 @@ import (
 	"tailor/render"
 )
 
-// Change is the content of a file before and after. It is nil where the file does not exist.
+// Change is the content of a file before and after an edit. Before is nil for a new file, and After for a deleted one.
 type Change struct {
 	Path   string `json:"path"`
 	Before []byte `json:"before"`
@@ -50,7 +50,7 @@ type Set struct {
 	Shown func(name string) string
 
 	place render.Place
-	files map[string]*Change // all that were read
+	files map[string]*Change // every file that was read, changed or not
 }
 
 // New makes an empty set.
@@ -58,13 +58,14 @@ func New(place render.Place) *Set {
 	return &Set{Shown: func(name string) string { return name }, place: place, files: map[string]*Change{}}
 }
 
-// file reads a file, once. Commit refuses to replace any other content than this.
-func (s *Set) file(name string) (*Change, error) {
+// loadFile returns the entry for name, and reads the file from disk on first use. Commit fails if the content on disk
+// changes after that.
+func (s *Set) loadFile(name string) (*Change, error) {
 	if c := s.files[name]; c != nil {
 		return c, nil
 	}
 	err := s.inRoot(func(root *os.Root) error {
-		raw, info, err := read(root, name)
+		raw, info, err := readFile(root, name)
 		if errors.Is(err, syscall.ENOTDIR) {
 			for errors.Is(err, syscall.ENOTDIR) {
 				name = path.Dir(name)
@@ -83,8 +84,8 @@ func (s *Set) file(name string) (*Change, error) {
 	return s.files[name], err
 }
 
-// read returns the content and the description of a file, or nil if it does not exist.
-func read(root *os.Root, name string) ([]byte, fs.FileInfo, error) {
+// readFile returns the content and the description of a file, or nil if it does not exist.
+func readFile(root *os.Root, name string) ([]byte, fs.FileInfo, error) {
 	info, err := root.Stat(name)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
@@ -98,11 +99,12 @@ func read(root *os.Root, name string) ([]byte, fs.FileInfo, error) {
 	return raw, info, err
 }
 
-func same(a, b []byte) bool { return bytes.Equal(a, b) && (a == nil) == (b == nil) }
+// sameContent reports whether a and b are equal. A missing file (nil) differs from an empty one.
+func sameContent(a, b []byte) bool { return bytes.Equal(a, b) && (a == nil) == (b == nil) }
 
 // Read returns the content of a file with the changes so far, or nil if there is no such file.
 func (s *Set) Read(name string) ([]byte, error) {
-	c, err := s.file(name)
+	c, err := s.loadFile(name)
 	if err != nil {
 		return nil, err
 	}
@@ -111,7 +113,7 @@ func (s *Set) Read(name string) ([]byte, error) {
 
 // Write gives a file another content, or creates it. nil deletes it.
 func (s *Set) Write(name string, content []byte) error {
-	c, err := s.file(name)
+	c, err := s.loadFile(name)
 	if err == nil {
 		c.After = content
 	}
@@ -131,7 +133,7 @@ func (s *Set) create(name string, content []byte) error {
 // Delete removes a file, and the directories that become empty.
 func (s *Set) Delete(name string) error { return s.Write(name, nil) }
 
-// Move gives a file a path that no other file has.
+// Move renames the file from to the path to, which must not exist.
 func (s *Set) Move(from, to string) error {
 	if err := s.Copy(from, to); err != nil {
 		return err
@@ -141,7 +143,7 @@ func (s *Set) Move(from, to string) error {
 
 // Copy creates a file with the content and the permissions of another one.
 func (s *Set) Copy(from, to string) error {
-	c, err := s.file(from)
+	c, err := s.loadFile(from)
 	if err != nil {
 		return err
 	}
@@ -171,7 +173,8 @@ func (s *Set) Reset() {
 // Place returns the workspace of the set.
 func (s *Set) Place() render.Place { return s.place }
 
-// Absolute returns the path that a file has in a view.
+// Absolute returns the absolute path of the file name, with symbolic links resolved in its directory but not in its
+// last element.
 func (s *Set) Absolute(name string) string {
 	name = filepath.Join(s.place.Dir, name)
 	return filepath.Join(render.WithoutLinks(filepath.Dir(name)), filepath.Base(name))
@@ -183,8 +186,8 @@ func (s *Set) IsLink(name string) bool {
 	return err == nil
 }
 
-// Around returns the innermost directory around a file that has an entry with some name, such as `.git`. It looks no
-// further than the root, and returns "." for that or none.
+// Around returns the innermost directory above the file name that contains entry, such as `.git`. It searches only
+// below the workspace root, and returns "." if it finds none.
 func (s *Set) Around(name, entry string) string {
 	root := render.WithoutLinks(s.place.Dir)
 	dir := path.Dir(relpath.Local(root, s.Absolute(name)))
@@ -209,7 +212,7 @@ func (s *Set) Document(name string) (*yamledit.Document, error) {
 	return doc, nil
 }
 
-// Rewrite gives the file of a document other data, see [yamledit.Document.Rewrite].
+// Rewrite changes the file of doc so that it has the data want and the comments added. See [yamledit.Document.Rewrite].
 func (s *Set) Rewrite(doc *yamledit.Document, want *yamltree.Node, added yamledit.Comments) error {
 	raw, err := doc.Rewrite(want, added)
 	if err != nil {
@@ -221,7 +224,8 @@ func (s *Set) Rewrite(doc *yamledit.Document, want *yamltree.Node, added yamledi
 	return s.Write(doc.File.Path, raw)
 }
 
-// Edit gives a YAML file the data that change makes of its tree.
+// Edit parses the YAML file name and rewrites it to the tree that change returns. If change returns its argument, the
+// file is left alone.
 func (s *Set) Edit(name string, change func(root *yamltree.Node) *yamltree.Node) error {
 	doc, err := s.Document(name)
 	if err != nil {
@@ -237,7 +241,7 @@ func (s *Set) Edit(name string, change func(root *yamltree.Node) *yamltree.Node)
 func (s *Set) Changes() []Change {
 	var out []Change
 	for _, c := range s.files {
-		if !same(c.Before, c.After) {
+		if !sameContent(c.Before, c.After) {
 			out = append(out, *c)
 		}
 	}

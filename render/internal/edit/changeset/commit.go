@@ -22,16 +22,17 @@ import (
 // stagingName is the name of the directory that has the new contents until they are renamed into their places.
 const stagingName = bundle.Reserved + "new"
 
-// Check returns why the changes cannot be written. A file that was saved since it was read is such a reason.
+// Check returns an error if the changes cannot be written, for example because a file was modified after the set read
+// it.
 func (s *Set) Check() error {
 	return s.inRoot(func(root *os.Root) error {
 		for _, name := range slices.Sorted(maps.Keys(s.files)) {
 			c := s.files[name]
-			if !same(c.Before, c.After) {
-				if err := c.check(root); err != nil {
+			if !sameContent(c.Before, c.After) {
+				if err := c.checkApplicable(root); err != nil {
 					return s.Fault(name, err)
 				}
-			} else if there, _, err := read(root, name); err == nil && !same(there, c.Before) {
+			} else if there, _, err := readFile(root, name); err == nil && !sameContent(there, c.Before) {
 				return s.Fault(name, ErrChanged)
 			}
 		}
@@ -40,7 +41,7 @@ func (s *Set) Check() error {
 }
 
 // Commit writes the changes. It first writes the journal and all new content under other names, so a full disk stops it
-// before a source changes. After a later error it takes back what it did; if that fails too, the error says so.
+// before a source changes. After a later error it rolls back what it did; if that fails too, the error says so.
 func (s *Set) Commit(ctx context.Context) error {
 	changes := s.Changes()
 	if len(changes) == 0 {
@@ -59,7 +60,7 @@ func (s *Set) Commit(ctx context.Context) error {
 				return stuck
 			}
 		}
-		_ = closeJournal(root, changes) // or the next run does
+		_ = closeJournal(root, changes) // if this fails, the next run removes the journal
 		return err
 	})
 }
@@ -88,7 +89,7 @@ func (s *Set) apply(ctx context.Context, root *os.Root, changes []Change) error 
 			if err := ctx.Err(); err != nil {
 				return err
 			}
-			if err := c.finish(root, path.Join(dir, strconv.Itoa(i))); err != nil {
+			if err := c.install(root, path.Join(dir, strconv.Itoa(i))); err != nil {
 				return s.Fault(c.Path, err)
 			}
 		}
@@ -96,7 +97,8 @@ func (s *Set) apply(ctx context.Context, root *os.Root, changes []Change) error 
 	return nil
 }
 
-// stagingDir returns a path in the deepest directory that has all changes, and so most likely on their file system.
+// stagingDir returns the path of the staging directory. It is in the deepest existing directory that contains all
+// changes, and so most likely on their file system.
 func stagingDir(root *os.Root, changes []Change) string {
 	dir := path.Dir(changes[0].Path)
 	for ; dir != "."; dir = path.Dir(dir) {
@@ -117,7 +119,7 @@ func stage(root *os.Root, dir string, changes []Change) error {
 			contents[strconv.Itoa(i)] = &fstest.MapFile{Data: c.After}
 		}
 	}
-	_ = root.RemoveAll(dir) // of a killed run; Mkdir fails if it stays
+	_ = root.RemoveAll(dir) // left by a killed run; if it cannot be removed, Mkdir fails
 	if err := root.Mkdir(dir, 0o700); err != nil {
 		return err
 	}
@@ -128,15 +130,15 @@ func stage(root *os.Root, dir string, changes []Change) error {
 // byUmask leaves the permissions of a copy to the umask.
 func byUmask(fs.FileInfo, string) (func(*error), error) { return func(*error) {}, nil }
 
-// finish deletes a file, or gives the staged content its mode and its place.
-func (c Change) finish(root *os.Root, staged string) error {
-	if err := c.check(root); err != nil {
+// install applies c: it deletes the file, or sets the owner and mode of the file staged and renames it to c.Path.
+func (c Change) install(root *os.Root, staged string) error {
+	if err := c.checkApplicable(root); err != nil {
 		return err
 	}
 	if c.After == nil {
 		return root.Remove(c.Path)
 	}
-	if err := c.giveAccess(root, staged); err != nil {
+	if err := c.setOwnerAndMode(root, staged); err != nil {
 		return err
 	}
 	if err := mkdirLike(root, path.Dir(c.Path), path.Dir(cmp.Or(c.original, c.Path))); err != nil {
@@ -145,16 +147,17 @@ func (c Change) finish(root *os.Root, staged string) error {
 	return root.Rename(staged, c.Path)
 }
 
-// check returns why the change cannot be made.
-func (c Change) check(root *os.Root) error {
+// checkApplicable returns an error if c's file is among git's own files, is a symbolic link, or does not have the
+// content c.Before.
+func (c Change) checkApplicable(root *os.Root) error {
 	if inGit(root, c.Path) {
 		return errGit
 	}
 	if _, err := root.Readlink(c.Path); err == nil {
 		return ErrLink
 	}
-	there, _, err := read(root, c.Path)
-	if err == nil && !same(there, c.Before) {
+	there, _, err := readFile(root, c.Path)
+	if err == nil && !sameContent(there, c.Before) {
 		return ErrChanged
 	}
 	return err

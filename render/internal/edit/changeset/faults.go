@@ -14,11 +14,11 @@ import (
 
 // The codes of this package; docs/errors.md has an example of each.
 const (
-	CodeThere      diag.Code = "T0630" // a new file that exists already
+	CodeExists     diag.Code = "T0630" // a new file that exists already
 	CodeUneditable diag.Code = "T0631" // a file that tailor cannot edit without other changes
 )
 
-// The causes that [Set.Fault] has words for.
+// The errors for which [Set.Fault] has a specific message or help.
 var (
 	ErrChanged = errors.New("it was changed meanwhile")
 	ErrLink    = errors.New("it is a symbolic link")
@@ -44,10 +44,10 @@ func (s *Set) Fault(name string, err error) *diag.Diagnostic {
 	case errors.Is(err, ErrChanged):
 		code, message, help = CodeUneditable, "`"+shown+"` was changed meanwhile", "nothing was written: run `tailor` again"
 	case errors.Is(err, errNoDirectory):
-		code, message = CodeThere, "`"+shown+"` already exists, and is not a directory"
+		code, message = CodeExists, "`"+shown+"` already exists, and is not a directory"
 		help = "move it away, or choose another name or directory"
 	case errors.Is(err, fs.ErrExist):
-		code, message = CodeThere, "`"+shown+"` already exists"
+		code, message = CodeExists, "`"+shown+"` already exists"
 		help = "move it away, or choose another name or directory"
 		if path.Base(name) == layout.Workspace {
 			help = "add an image to its workspace with `tailor add image NAME`, or choose another directory"

@@ -20,11 +20,12 @@ import (
 	"tailor/render/bundle"
 )
 
-// Journal is the file in the root of a workspace that has the changes while they are written. One that stays is that of
-// a killed run.
+// Journal is the file in the workspace root that records the changes while they are written. A leftover journal means
+// that a run was killed.
 const Journal = bundle.Reserved + "journal.json"
 
-// Unfinished reports a journal. That is an error if the sources are half changed, and otherwise a warning.
+// Unfinished returns a diagnostic if the workspace has a journal: an error if the sources are half changed, and
+// otherwise a warning.
 func (s *Set) Unfinished() (found []diag.Diagnostic) {
 	_ = s.inRoot(func(root *os.Root) error { // whoever reads the workspace reports a root that cannot be opened
 		changes, err := readJournal(root)
@@ -38,7 +39,7 @@ func (s *Set) Unfinished() (found []diag.Diagnostic) {
 		if p := progressOf(root, changes); err != nil {
 			d.Help = "this file is damaged: check your sources, and remove it"
 		} else if p.isHalfway() {
-			d.Severity, d.Notes = diag.Error, s.notesOn(p)
+			d.Severity, d.Notes = diag.Error, s.progressNotes(p)
 		}
 		found = append(found, d)
 		return nil
@@ -46,9 +47,10 @@ func (s *Set) Unfinished() (found []diag.Diagnostic) {
 	return found
 }
 
-// Unmade returns the error about a stopped run that was to make a workspace at or above a directory, or nil. found is
-// the lone image that the directory seems to have, or the zero Place; it counts as a workspace unless that run made it.
-func Unmade(dir string, found render.Place) error {
+// CheckHalfCreated returns an error if a journal in dir or above it shows that an interrupted run was creating a
+// workspace there. found is the standalone image that dir appears to have, or the zero Place. It is accepted as a
+// workspace unless that run created it.
+func CheckHalfCreated(dir string, found render.Place) error {
 	for up, below := dir, ""; up != below; up, below = filepath.Dir(up), up {
 		name := filepath.Join(up, Journal)
 		if _, err := os.Lstat(name); err != nil {
@@ -74,39 +76,42 @@ func Unmade(dir string, found render.Place) error {
 	return nil
 }
 
-// progress sorts the changes of a journal by what their files have now.
+// progress classifies the changes of a journal by the current content of their files.
 type progress struct {
-	made, pending []Change
-	saved         []Change // somebody has given the file a third content, which is their After
-	builtOn       []Change // those of them that the run had written by then
-	unfinished    bool     // a change was not made, also in a file that was saved since
+	applied, pending  []Change
+	editedSince       []Change // the file matches neither Before nor After; After is set to its current content
+	appliedThenEdited []Change // those of editedSince that the run had already written
+	unfinished        bool     // some change was not applied, possibly to a file that was edited since
 }
 
 func progressOf(root *os.Root, changes []Change) (p progress) {
 	for i, c := range changes {
 		switch {
-		case c.check(root) == nil:
+		case c.checkApplicable(root) == nil:
 			p.pending, p.unfinished = append(p.pending, c), true
-		case c.reversed().check(root) == nil:
-			p.made = append(p.made, c)
+		case c.reversed().checkApplicable(root) == nil:
+			p.applied = append(p.applied, c)
 		default:
 			if c.After == nil || isStaged(root, c.Path, i) {
 				p.unfinished = true
 			} else {
-				p.builtOn = append(p.builtOn, c)
+				p.appliedThenEdited = append(p.appliedThenEdited, c)
 			}
-			c.After, _, _ = read(root, c.Path)
-			p.saved = append(p.saved, c)
+			c.After, _, _ = readFile(root, c.Path)
+			p.editedSince = append(p.editedSince, c)
 		}
 	}
 	return p
 }
 
-func (p progress) isHalfway() bool { return len(p.made)+len(p.builtOn) > 0 && p.unfinished }
+func (p progress) isHalfway() bool {
+	return len(p.applied)+len(p.appliedThenEdited) > 0 && p.unfinished
+}
 
-// isStaged reports whether the new content of the change with an index still waits to be renamed.
+// isStaged reports whether the new content of the file name is still staged. index is the position of its change in the
+// journal.
 func isStaged(root *os.Root, name string, index int) bool {
-	_, err := root.Lstat(temporary(name))
+	_, err := root.Lstat(tempPath(name))
 	for ; err != nil && name != path.Dir(name); name = path.Dir(name) {
 		_, err = root.Lstat(path.Join(path.Dir(name), stagingName, strconv.Itoa(index)))
 	}
@@ -117,16 +122,18 @@ func (c Change) reversed() Change {
 	return Change{Path: c.Path, Before: c.After, After: c.Before, Mode: c.Mode, Owner: c.Owner}
 }
 
-func (s *Set) notesOn(p progress) (notes []string) {
-	for i, files := range [][]Change{p.made, p.pending, p.saved} {
+func (s *Set) progressNotes(p progress) (notes []string) {
+	for i, files := range [][]Change{p.applied, p.pending, p.editedSince} {
 		if len(files) > 0 {
-			notes = append(notes, []string{"it has changed ", "it has not come to ", "somebody has saved "}[i]+s.some(files))
+			notes = append(notes, []string{"it has changed ", "it has not come to ", "somebody has saved "}[i]+
+				s.listPaths(files))
 		}
 	}
 	return notes
 }
 
-func (s *Set) some(changes []Change) string {
+// listPaths formats the first few paths of changes for a message.
+func (s *Set) listPaths(changes []Change) string {
 	names := make([]string, len(changes))
 	for i, c := range changes {
 		names[i] = diag.Clean(s.Shown(c.Path))
@@ -136,7 +143,7 @@ func (s *Set) some(changes []Change) string {
 
 // readJournal returns nil if there is no journal.
 func readJournal(root *os.Root) (changes []Change, _ error) {
-	raw, _, err := read(root, Journal)
+	raw, _, err := readFile(root, Journal)
 	if raw != nil && (json.Unmarshal(raw, &changes) != nil || changes == nil) {
 		return nil, errJournal
 	}
@@ -144,15 +151,15 @@ func readJournal(root *os.Root) (changes []Change, _ error) {
 }
 
 func writeJournal(root *os.Root, changes []Change) error {
-	file, err := root.OpenFile(temporary(Journal), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	file, err := root.OpenFile(tempPath(Journal), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if err != nil {
 		return err
 	}
-	defer root.Remove(temporary(Journal)) //nolint:errcheck // it has another name by then, or nothing can be done
+	defer root.Remove(tempPath(Journal)) //nolint:errcheck // it has another name by then, or nothing can be done
 	if err := errors.Join(json.NewEncoder(file).Encode(changes), file.Sync(), file.Close()); err != nil {
 		return err
 	}
-	return root.Rename(temporary(Journal), Journal)
+	return root.Rename(tempPath(Journal), Journal)
 }
 
 // closeJournal removes what a run has staged and the directories that it has emptied, and then its journal.
@@ -162,7 +169,7 @@ func closeJournal(root *os.Root, changes []Change) error {
 		if inGit(root, c.Path) {
 			continue
 		}
-		_ = root.Remove(temporary(c.Path))
+		_ = root.Remove(tempPath(c.Path))
 		for dir := path.Dir(c.Path); !dirs[dir]; dir = path.Dir(dir) {
 			dirs[dir] = true
 		}
@@ -176,7 +183,8 @@ func closeJournal(root *os.Root, changes []Change) error {
 	return root.Remove(Journal)
 }
 
-// temporary returns the path beside a file at which the journal is staged. 6cd41a3 staged all files that way.
-func temporary(name string) string {
+// tempPath returns the path of a temporary file next to name. The journal is staged there. Commit 6cd41a3 staged every
+// file that way, so recovery looks for those too.
+func tempPath(name string) string {
 	return path.Join(path.Dir(name), fmt.Sprintf("%s-%.8x", stagingName, sha256.Sum256([]byte(name))))
 }

@@ -15,7 +15,7 @@ import (
 func (s *Set) GuardInputs(w *render.Workspace) error {
 	files, _, _ := w.Inputs()
 	for _, name := range files {
-		c, err := s.file(name)
+		c, err := s.loadFile(name)
 		if err != nil {
 			return err
 		}
@@ -26,15 +26,16 @@ func (s *Set) GuardInputs(w *render.Workspace) error {
 	return nil
 }
 
-// OnDisk returns a diagnostic that quotes no pending text. A place in such a text moves to the same line in the file on
-// the disk. If there is none, the place is left out, or becomes the bare path if it is the only one.
+// OnDisk returns d with its locations translated from pending texts to the files on disk, so that it quotes nothing
+// unwritten. A location moves to the identical line on disk. If there is no unique such line, the location is dropped;
+// if none remains, d points at the whole file.
 func (s *Set) OnDisk(d diag.Diagnostic) diag.Diagnostic {
 	first := d.Primary().Span
 	labels := make([]diag.Label, 0, len(d.Labels))
 	for _, l := range d.Labels {
-		l.Span, l.Via = s.onDisk(l.Span), slices.Clone(l.Via)
+		l.Span, l.Via = s.spanOnDisk(l.Span), slices.Clone(l.Via)
 		for i, site := range l.Via {
-			l.Via[i] = s.onDisk(site)
+			l.Via[i] = s.spanOnDisk(site)
 		}
 		if l.Via = slices.DeleteFunc(l.Via, source.Span.IsZero); !l.Span.IsZero() {
 			labels = append(labels, l)
@@ -50,7 +51,8 @@ func (s *Set) OnDisk(d diag.Diagnostic) diag.Diagnostic {
 	return d
 }
 
-func (s *Set) onDisk(at source.Span) source.Span {
+// spanOnDisk translates one span for [Set.OnDisk]. It returns the zero Span if the text has no unique match on disk.
+func (s *Set) spanOnDisk(at source.Span) source.Span {
 	if at.IsZero() || at.File.Kind != source.Content || s.files[at.File.Path] == nil {
 		return at
 	}

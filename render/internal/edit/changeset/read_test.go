@@ -10,8 +10,8 @@ import (
 	"tailor/render/internal/edit/changeset"
 )
 
-// TestRely saves a source that the workspace has read and that the set does not change. Nothing may be written.
-func TestRely(t *testing.T) {
+// TestGuardInputs saves a source that the workspace has read and that the set does not change. Nothing may be written.
+func TestGuardInputs(t *testing.T) {
 	t.Parallel()
 	dir, prepared := prepare(t)
 	early, late := changeset.New(prepared.Place()), changeset.New(prepared.Place())
@@ -27,7 +27,7 @@ func TestRely(t *testing.T) {
 	}
 	for when, err := range map[string]error{"before": late.GuardInputs(w), "after": early.Commit(t.Context())} {
 		if d, ok := errors.AsType[*diag.Diagnostic](err); !ok || d.Code != changeset.CodeUneditable {
-			t.Errorf("saved %s Rely: %v", when, err)
+			t.Errorf("saved %s GuardInputs: %v", when, err)
 		}
 	}
 	if _, isWritten := contents(dir)["new.yaml"]; isWritten {

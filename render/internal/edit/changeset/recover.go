@@ -17,21 +17,23 @@ import (
 	"tailor/render"
 )
 
-// Begin waits for other commands that change sources, and takes back the changes of one that was killed halfway. It
-// tells say what it does. Call it before you read the workspace, and release after Commit.
-func (s *Set) Begin(ctx context.Context, say func(string)) (release func(), _ error) {
+// Begin locks the workspace against other commands that change sources; after 30 seconds of waiting it continues
+// without the lock. It then rolls back the changes of a run that was killed halfway. It reports what it recovers to
+// notify. Call it before you read the workspace, and call release after Commit.
+func (s *Set) Begin(ctx context.Context, notify func(string)) (release func(), _ error) {
 	const patience = 30 * time.Second
 	release = dirlock.Try(ctx, s.place.Dir, patience)
-	if err := s.inRoot(func(root *os.Root) error { return s.recoverRun(ctx, root, say) }); err != nil {
+	if err := s.inRoot(func(root *os.Root) error { return s.recoverRun(ctx, root, notify) }); err != nil {
 		release()
 		return nil, err
 	}
 	return release, nil
 }
 
-// recoverRun ends the run of a journal, if there is one.
-func (s *Set) recoverRun(ctx context.Context, root *os.Root, say func(string)) error {
-	_ = root.Remove(temporary(Journal)) // mostly there is none
+// recoverRun cleans up after an interrupted run, if there is a journal: it rolls back a half-applied change and removes
+// the journal.
+func (s *Set) recoverRun(ctx context.Context, root *os.Root, notify func(string)) error {
+	_ = root.Remove(tempPath(Journal)) // mostly there is none
 	changes, err := readJournal(root)
 	if err != nil {
 		return s.Fault(Journal, err)
@@ -41,32 +43,33 @@ func (s *Set) recoverRun(ctx context.Context, root *os.Root, say func(string)) e
 	p := progressOf(root, changes)
 	did := "removed the journal of a stopped run; the sources stay as they are"
 	if p.isHalfway() {
-		if why, help := s.obstacle(ctx, p); why != "" {
+		if why, help := s.rollbackObstacle(ctx, p); why != "" {
 			d := diag.New(render.CodeUnfinished, source.NewPath(Journal).Whole(),
 				"a stopped run has changed a part of the sources, and "+why,
 				help+" finish or revert the change yourself, then remove `"+s.Shown(Journal)+"`")
-			d.Notes = s.notesOn(p)
+			d.Notes = s.progressNotes(p)
 			return &d
 		}
 		if err := s.undo(ctx, root, changes); err != nil {
 			return err
 		}
-		did = "took back what a stopped run did to " + s.some(p.made)
+		did = "took back what a stopped run did to " + s.listPaths(p.applied)
 	}
 	if err := closeJournal(root, changes); err != nil {
 		return s.Fault(Journal, err)
 	}
-	say(did)
-	if len(p.saved) > 0 {
-		say("check what was saved since that run, which stays: " + s.some(p.saved))
+	notify(did)
+	if len(p.editedSince) > 0 {
+		notify("check what was saved since that run, which stays: " + s.listPaths(p.editedSince))
 	}
 	return nil
 }
 
-// obstacle returns why a half-made change must stay, and how the help begins. why is "" if it can be taken back.
-func (s *Set) obstacle(ctx context.Context, p progress) (why, help string) {
+// rollbackObstacle returns why a half-applied change must not be rolled back, and the beginning of the help text. why
+// is "" if it can be rolled back.
+func (s *Set) rollbackObstacle(ctx context.Context, p progress) (why, help string) {
 	byRepository := map[string][]Change{} // a submodule has commits of its own
-	for _, c := range slices.Concat(p.made, p.saved) {
+	for _, c := range slices.Concat(p.applied, p.editedSince) {
 		dir := s.Around(c.Path, ".git")
 		byRepository[dir] = append(byRepository[dir], c)
 	}
@@ -77,8 +80,10 @@ func (s *Set) obstacle(ctx context.Context, p progress) (why, help string) {
 			return "that part is committed", "tailor takes back no commit:"
 		}
 	}
-	if p.builtOn != nil { // without the rest, a value that has moved out of such a file would be nowhere
-		return "that part was edited since", "undo the edit of " + s.some(p.builtOn) + " and run this again; or"
+	// rolling back only the other files would lose a value that was moved out of an edited one
+	if p.appliedThenEdited != nil {
+		return "that part was edited since", "undo the edit of " + s.listPaths(p.appliedThenEdited) +
+			" and run this again; or"
 	}
 	return "", ""
 }
@@ -107,9 +112,9 @@ func (s *Set) isCommitted(ctx context.Context, dir string, changes []Change) (bo
 	}), head.Err()
 }
 
-// undo takes back the changes that were made, except in files that were saved since.
+// undo rolls back those of changes that were applied, except in files that were edited since.
 func (s *Set) undo(ctx context.Context, root *os.Root, changes []Change) error {
-	back := progressOf(root, changes).made
+	back := progressOf(root, changes).applied
 	if len(back) == 0 {
 		return nil
 	}
@@ -118,7 +123,7 @@ func (s *Set) undo(ctx context.Context, root *os.Root, changes []Change) error {
 	}
 	err := s.apply(context.WithoutCancel(ctx), root, back)
 	if d, ok := errors.AsType[*diag.Diagnostic](err); ok {
-		d.Notes = s.notesOn(progressOf(root, changes))
+		d.Notes = s.progressNotes(progressOf(root, changes))
 		d.Help = "the sources are half changed: fix this and run the command again, which first takes that back"
 	}
 	return err

@@ -19,7 +19,8 @@ func (s *Set) InStyle(text []byte) []byte {
 // IgnoreFile is the file that [Set.IgnoreOutputs] edits.
 const IgnoreFile = ".gitignore"
 
-// IgnoreOutputs makes git ignore what need not be committed. A file that cannot be edited stays as it is.
+// IgnoreOutputs adds the default output directory and the manifest to .gitignore, unless they are listed. It does
+// nothing if .gitignore is unreadable or a symbolic link.
 func (s *Set) IgnoreOutputs() {
 	const name = IgnoreFile
 	lines := []string{"/" + layout.DefaultOutput + "/", render.OutputManifest}

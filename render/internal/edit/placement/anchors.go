@@ -11,16 +11,16 @@ import (
 	"tailor/render/internal/edit/spell"
 )
 
-// withAnchors proposes to change an item in the list that has it, together with each `$insert` that depends on the
-// item. Without that, an item that fragments insert beside could only be overridden in each of them.
+// withAnchors proposes to make ch in the list that has the item, and to update each `$insert` that uses the item as its
+// anchor. Without that, such an item could only be overridden in each fragment that inserts beside it.
 func (d *Draft) withAnchors(g *group, ch *change) []edit {
 	var out []edit
-	for _, e := range d.inPlace(ch, d.sites(ch.cell, ch.at)) {
+	for _, e := range d.inPlaceEdits(ch, d.sites(ch.cell, ch.at)) {
 		for name := range e.trees {
 			e.main = name
 		}
 		sides := []string{"after"}
-		if ch.now == nil {
+		if ch.goal == nil {
 			sides = append(sides, "before")
 		}
 		for _, side := range sides {
@@ -32,11 +32,11 @@ func (d *Draft) withAnchors(g *group, ch *change) []edit {
 	return out
 }
 
-// reanchored returns the trees of an edit, and those of the later layers whose anchors must follow it. side is the one
-// to prefer where an anchor is removed.
+// reanchored returns the trees of e, plus those of the later layers whose `$insert` anchors must be updated for it. If
+// an anchor is removed, side is the preferred form of the new one: "after" or "before".
 func (d *Draft) reanchored(g *group, e edit, side string) map[string]*yamltree.Node {
 	trees, seen := maps.Clone(e.trees), map[*yamltree.Node]bool{}
-	for ch := range g.each {
+	for ch := range g.eachPending {
 		a := anchoring{change: ch, side: side, item: ch.at}
 		for len(a.item) > 0 && last(a.item).Index < 0 {
 			a.item = parent(a.item)
@@ -44,7 +44,7 @@ func (d *Draft) reanchored(g *group, e edit, side string) map[string]*yamltree.N
 		if len(a.item) == 0 {
 			break
 		}
-		a.list = ch.cell.view.raw.At(parent(a.item)).List()
+		a.list = ch.cell.merged.raw.At(parent(a.item)).List()
 		sites := d.sites(ch.cell, parent(a.item))
 		for i, s := range sites {
 			old := s.node.Get(directives.KeyInsert)
@@ -53,7 +53,8 @@ func (d *Draft) reanchored(g *group, e edit, side string) map[string]*yamltree.N
 				continue
 			}
 			seen[old], a.later = true, sites[i:]
-			trees[s.file] = yamledit.Replace(cmp.Or(trees[s.file], d.Tree(s.file)), old, a.inserts(s.key(directives.KeyInsert)))
+			trees[s.file] = yamledit.Replace(cmp.Or(trees[s.file], d.Tree(s.file)), old,
+				a.updateAll(s.key(directives.KeyInsert)))
 			if trees[s.file] == d.Tree(s.file) {
 				delete(trees, s.file)
 			}
@@ -62,21 +63,21 @@ func (d *Draft) reanchored(g *group, e edit, side string) map[string]*yamltree.N
 	return trees
 }
 
-// anchoring makes an `$insert` fit a change of its list.
+// anchoring updates the anchors of an `$insert` for a change of its list.
 type anchoring struct {
 	*change
 
 	item  yamltree.Path    // of the item that is added, removed or changed
 	list  []*yamltree.Node // as it is merged so far
-	later []site           // from that of the `$insert` on; it cannot name their items
+	later []site           // the sites from the `$insert` on, whose items cannot be its anchor
 	side  string
 }
 
-// inserts returns the new value of an `$insert`.
-func (a anchoring) inserts(s site) *yamltree.Node {
+// updateAll returns the new value of an `$insert`.
+func (a anchoring) updateAll(s site) *yamltree.Node {
 	old, now := make([]*yamltree.Node, 0, len(s.node.Items)), make([]*yamltree.Node, 0, len(s.node.Items))
 	for _, one := range s.items() {
-		old, now = append(old, one.node), append(now, a.insert(one.node)...)
+		old, now = append(old, one.node), append(now, a.updateOne(one.node)...)
 	}
 	switch {
 	case slices.Equal(old, now):
@@ -89,29 +90,30 @@ func (a anchoring) inserts(s site) *yamltree.Node {
 	return yamledit.List(now...)
 }
 
-// insert returns what becomes of one anchor with its items.
-func (a anchoring) insert(n *yamltree.Node) []*yamltree.Node {
+// updateOne returns what replaces n, which is one entry of an `$insert`: an anchor with its items. A new item can split
+// it in two.
+func (a anchoring) updateOne(n *yamltree.Node) []*yamltree.Node {
 	i, named := last(a.item).Index, directives.Anchors(n)[0]
 	found := directives.NewFinder(a.list).Find(named)
 	switch {
 	case len(found) != 1:
 	case a.isItem() && a.old == nil:
-		return a.aroundNew(n, found[0])
+		return a.splitAtNewItem(n, found[0])
 	case found[0] != i:
-	case a.isItem() && a.now == nil:
-		n = a.besideNeighbor(n)
+	case a.isItem() && a.goal == nil:
+		n = a.anchorAtNeighbor(n)
 	default:
 		list := slices.Clone(a.list)
-		list[i] = yamledit.With(list[i], a.at[len(a.item):], a.value())
+		list[i] = yamledit.With(list[i], a.at[len(a.item):], a.sourceValue())
 		if len(directives.NewFinder(list).Find(named)) == 0 {
-			n = anchored(n, sideOf(n), spell.Anchor(list, i))
+			n = withAnchor(n, sideOf(n), spell.Anchor(list, i))
 		}
 	}
 	return []*yamltree.Node{n}
 }
 
-// besideNeighbor anchors an insert at the nearest inherited item, in place of the one that is removed.
-func (a anchoring) besideNeighbor(n *yamltree.Node) *yamltree.Node {
+// anchorAtNeighbor anchors an insert at the nearest inherited item, in place of the one that is removed.
+func (a anchoring) anchorAtNeighbor(n *yamltree.Node) *yamltree.Node {
 	steps := []int{-1, 1}
 	if a.side == "before" {
 		slices.Reverse(steps)
@@ -119,19 +121,20 @@ func (a anchoring) besideNeighbor(n *yamltree.Node) *yamltree.Node {
 	for _, step := range steps {
 		for i := last(a.item).Index + step; 0 <= i && i < len(a.list); i += step {
 			switch {
-			case slices.ContainsFunc(a.later, func(s site) bool { return indexOf(s.node, a.list[i].Span) >= 0 }):
+			case slices.ContainsFunc(a.later, func(s site) bool { return indexBySpan(s.node, a.list[i].Span) >= 0 }):
 			case step < 0:
-				return anchored(n, "after", spell.Anchor(a.list, i))
+				return withAnchor(n, "after", spell.Anchor(a.list, i))
 			default:
-				return anchored(n, "before", spell.Anchor(a.list, i))
+				return withAnchor(n, "before", spell.Anchor(a.list, i))
 			}
 		}
 	}
 	return n
 }
 
-// aroundNew anchors those items of an insert at a new item that it separates from their anchor, which is at an index.
-func (a anchoring) aroundNew(n *yamltree.Node, index int) []*yamltree.Node {
+// splitAtNewItem updates the insert n, whose anchor is a.list[index], for an added item. The items that the new one
+// separates from that anchor get the new item as their anchor.
+func (a anchoring) splitAtNewItem(n *yamltree.Node, index int) []*yamltree.Node {
 	at, items := last(a.item).Index, n.Get("items")
 	var near, far []*yamltree.Node
 	for _, item := range items.List() {
@@ -145,7 +148,7 @@ func (a anchoring) aroundNew(n *yamltree.Node, index int) []*yamltree.Node {
 	if far == nil {
 		return []*yamltree.Node{n}
 	}
-	moved := anchored(n, sideOf(n), spell.Anchor(append(slices.Clip(a.list), a.value()), len(a.list)))
+	moved := withAnchor(n, sideOf(n), spell.Anchor(append(slices.Clip(a.list), a.sourceValue()), len(a.list)))
 	if near == nil {
 		return []*yamltree.Node{moved}
 	}
@@ -162,8 +165,8 @@ func sideOf(insert *yamltree.Node) string {
 	return "after"
 }
 
-// anchored returns an insert with another anchor.
-func anchored(insert *yamltree.Node, side string, item *yamltree.Node) *yamltree.Node {
+// withAnchor returns an insert with another anchor.
+func withAnchor(insert *yamltree.Node, side string, item *yamltree.Node) *yamltree.Node {
 	insert = yamledit.WithKey(insert, sideOf(insert), side)
 	return yamledit.With(insert, yamledit.Keys(side), yamledit.InPlaceOf(insert.Get(side), item))
 }

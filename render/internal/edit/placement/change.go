@@ -15,17 +15,18 @@ import (
 type change struct {
 	position
 
-	cell     *Cell
-	old, now *yamltree.Node // nil for an addition, and for a removal
-	slack    int            // how many items that will go stand before a new item; it may precede them too
-	moved    bool           // the item is removed to be added elsewhere
-	key      string         // is the same for the same change in other cells
+	cell      *Cell
+	old, goal *yamltree.Node // old is nil for an addition, and goal for a removal
+	// for an added item, the number of items just before it that will be removed; it may precede them too
+	slack int
+	moved bool   // the item is removed to be added elsewhere
+	key   string // identifies the same change across cells
 }
 
-// position is a place in two configs.
+// position locates a value in the current config and in the goal config, whose list indexes may differ.
 type position struct {
 	at, wanted yamltree.Path // in the current config and in the wanted one
-	name       string        // for people, with the names of items; for an item itself that of its list
+	name       string        // the path for reports, with items by name; for an item, the path of its list
 }
 
 func (p position) below(key string) position {
@@ -39,32 +40,33 @@ type comparison struct {
 	changes []*change
 }
 
+// compare returns the changes that turn config into the goal of c. A deferred cell has none.
 func (c *Cell) compare(config *yamltree.Node) []*change {
 	k := comparison{cell: c}
 	if !c.Deferred {
-		k.values(position{}, config, c.Want)
+		k.diffValues(position{}, config, c.Want)
 	}
 	return k.changes
 }
 
 func (k *comparison) add(ch change) {
-	ch.cell, ch.key = k.cell, k.cell.Cell.Image.Name+" "+ch.name+"\x00"+items.DataKey(ch.now)
+	ch.cell, ch.key = k.cell, k.cell.Cell.Image.Name+" "+ch.name+"\x00"+items.DataKey(ch.goal)
 	if ch.isItem() {
 		ch.key += items.DataKey(ch.old)
 	}
 	k.changes = append(k.changes, &ch)
 }
 
-func (k *comparison) values(p position, old, now *yamltree.Node) {
+func (k *comparison) diffValues(p position, old, now *yamltree.Node) {
 	switch {
 	case identical(old, now):
 	case old == nil || now == nil || old.Kind != now.Kind || old.Kind == yamltree.Scalar:
-		k.add(change{position: p, old: old, now: now})
+		k.add(change{position: p, old: old, goal: now})
 	case old.Kind == yamltree.List:
-		k.lists(p, old.Items, now.Items)
+		k.diffLists(p, old.Items, now.Items)
 	default:
 		for _, e := range items.PairEntries(old, now) {
-			k.values(p.below(e.Key), e.Old, e.New)
+			k.diffValues(p.below(e.Key), e.Old, e.New)
 		}
 	}
 }
@@ -80,8 +82,9 @@ func identical(a, b *yamltree.Node) bool {
 		})
 }
 
-// lists compares the items that stay in their order, and the gaps between them.
-func (k *comparison) lists(p position, old, now []*yamltree.Node) {
+// diffLists compares the paired items that keep their order. All others, including moved ones, become additions and
+// removals.
+func (k *comparison) diffLists(p position, old, now []*yamltree.Node) {
 	matches, moved := items.PairInPlace(old, now), map[*yamltree.Node]bool{}
 	for _, m := range matches {
 		if m.Moved {
@@ -93,7 +96,7 @@ func (k *comparison) lists(p position, old, now []*yamltree.Node) {
 	i, j := 0, 0
 	for _, m := range append(matches, items.Match{Old: len(old), New: len(now)}) {
 		for ; j < m.New; j++ {
-			k.add(change{position: item(m.Old, j), now: now[j], slack: m.Old - i})
+			k.add(change{position: item(m.Old, j), goal: now[j], slack: m.Old - i})
 		}
 		for ; i < m.Old; i++ {
 			k.add(change{position: item(i, j), old: old[i], moved: moved[old[i]]})
@@ -103,7 +106,7 @@ func (k *comparison) lists(p position, old, now []*yamltree.Node) {
 			if now[j].Kind != yamltree.Scalar {
 				inside.name += "[" + cmp.Or(items.Name(now[j]), strconv.Itoa(j)) + "]"
 			}
-			k.values(inside, old[i], now[j])
+			k.diffValues(inside, old[i], now[j])
 		}
 		i, j = i+1, j+1
 	}
@@ -115,26 +118,27 @@ func (ch *change) isInItem() bool {
 	return slices.ContainsFunc(parent(ch.at), func(s yamltree.Step) bool { return s.Index >= 0 })
 }
 
-// turn orders changes. Additions come before removals, so that a list or a map does not go and come back.
-func (ch *change) turn() int {
+// sortOrder ranks ch: removals of moved items come first, and other removals last, so that a list or a map is not
+// deleted and then created again.
+func (ch *change) sortOrder() int {
 	switch {
 	case ch.moved:
 		return -1
-	case ch.now == nil:
+	case ch.goal == nil:
 		return 1
 	}
 	return 0
 }
 
-// gives reports whether a config is the current one with exactly this change.
-func (ch *change) gives(config *yamltree.Node) bool {
-	current := ch.cell.view.config
+// isOnlyChangeIn reports whether config equals the current config of the cell with ch made, and nothing else.
+func (ch *change) isOnlyChangeIn(config *yamltree.Node) bool {
+	current := ch.cell.merged.config
 	if ch.old != nil || !ch.isItem() {
-		return yamltree.Equal(config, yamledit.With(current, ch.at, ch.now))
+		return yamltree.Equal(config, yamledit.With(current, ch.at, ch.goal))
 	}
 	for back := range ch.slack + 1 {
 		at := parent(ch.at).Item(last(ch.at).Index - back)
-		if yamltree.Equal(config.At(at), ch.now) && yamltree.Equal(yamledit.With(config, at, nil), current) {
+		if yamltree.Equal(config.At(at), ch.goal) && yamltree.Equal(yamledit.With(config, at, nil), current) {
 			return true
 		}
 	}
@@ -147,13 +151,13 @@ func (ch *change) String() string {
 	brief := func(n *yamltree.Node) string { return items.BriefForDiff(n, width) }
 	switch {
 	case ch.old == nil:
-		return ch.name + ": +" + brief(ch.now)
-	case ch.now == nil && ch.isItem():
+		return ch.name + ": +" + brief(ch.goal)
+	case ch.goal == nil && ch.isItem():
 		return ch.name + ": -" + brief(ch.old)
-	case ch.now == nil:
+	case ch.goal == nil:
 		return ch.name + ": removed"
 	case ch.isItem():
-		return ch.name + ": -" + brief(ch.old) + " +" + brief(ch.now)
+		return ch.name + ": -" + brief(ch.old) + " +" + brief(ch.goal)
 	}
-	return ch.name + ": " + brief(ch.now)
+	return ch.name + ": " + brief(ch.goal)
 }

@@ -9,54 +9,54 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// placeComments does to the comments of the sources what was done to those of the configs. The groups describe the
-// lines that go, and the new ones of configs without another edit.
+// placeComments copies the comment edits of the configs to the sources. It returns groups for the report: the deleted
+// lines, and the added ones of configs that have no other edit.
 func (d *Draft) placeComments() []*group {
 	var groups []*group
 	byText := map[string]*group{}
 	for _, c := range d.Cells {
-		say := func(text string, m mark) {
+		report := func(text string, m editRecord) {
 			key := c.image.Name + " " + text
 			if byText[key] == nil {
-				byText[key] = &group{comment: text}
+				byText[key] = &group{label: text}
 				groups = append(groups, byText[key])
 			}
-			byText[key].marks = append(byText[key].marks, m)
+			byText[key].records = append(byText[key].records, m)
 			byText[key].add(c)
 		}
-		if c.view == nil || len(c.Comments)+len(c.Dropped) == 0 {
+		if c.merged == nil || len(c.Comments)+len(c.Dropped) == 0 {
 			continue
 		}
-		notes := c.notes(nil, nil, c.Want, false)
+		notes := c.appendCommented(nil, nil, c.Want, false)
 		if len(c.Dropped) > 0 {
-			d.dropComments(c, notes, say)
+			d.dropComments(c, notes, report)
 		}
 		for _, n := range notes {
-			if m, lines := d.addComment(c, n); len(lines) > 0 && len(c.marks) == 0 {
-				say(lines[0], m)
+			if m, lines := d.addComment(c, n); len(lines) > 0 && len(c.records) == 0 {
+				report(lines[0], m)
 			}
 		}
 	}
 	return groups
 }
 
-// addComment gives the sources the new lines of a comment, and returns them with their place. A value that was written
-// anew also takes along what stands behind it.
-func (d *Draft) addComment(c *Cell, n note) (mark, []string) {
-	comment := n.Without(func(line string) bool { return !slices.Contains(c.Added, line) || d.says(c, n, line) })
+// addComment adds the new lines of the comment of n to the sources, and returns their position and the lines. A value
+// that was added or changed also brings its end-of-line comment.
+func (d *Draft) addComment(c *Cell, n commentedValue) (editRecord, []string) {
+	comment := n.Without(func(line string) bool { return !slices.Contains(c.Added, line) || d.hasCommentLine(c, n, line) })
 	if n.edited {
 		comment.Behind = n.Behind
 	}
 	fresh := comment.Lines()
 	if len(fresh) == 0 {
-		return mark{}, nil
+		return editRecord{}, nil
 	}
-	m := d.home(c, n.at)
+	m := d.commentTarget(c, n.at)
 	f := d.files[m.file]
 	if f == nil {
 		return m, nil
 	}
-	// The source has other words behind the value than the config had. The side that has reworded them wins.
+	// The source and the config have different end-of-line comments. The side that has reworded its comment wins.
 	if had := f.comments()[m.at].Without(n.Has).Behind; len(had) > 0 && len(comment.Behind) > 0 {
 		if !slices.Contains(c.Added, comment.Behind[0]) {
 			comment.Behind = nil
@@ -73,28 +73,28 @@ func (d *Draft) addComment(c *Cell, n note) (mark, []string) {
 	return m, fresh
 }
 
-// says reports whether the sources of a cell have a line of a comment already.
-func (d *Draft) says(c *Cell, n note, line string) bool {
+// hasCommentLine reports whether the sources of c already have line, at a site of n or at the top of such a file.
+func (d *Draft) hasCommentLine(c *Cell, n commentedValue, line string) bool {
 	return slices.ContainsFunc(d.sites(c, n.at), func(s site) bool {
 		f := d.files[s.file]
-		return !f.isText && (f.comments()[s.node.Span].Has(line) || f.comments()[f.first()].Has(line))
+		return !f.isText && (f.comments()[s.node.Span].Has(line) || f.comments()[f.headerSpan()].Has(line))
 	})
 }
 
-// first returns the place of the comments at the top of a file.
-func (f *file) first() source.Span {
+// headerSpan returns the span to which the comments at the top of f are attached: that of its first value.
+func (f *file) headerSpan() source.Span {
 	if root := f.doc.Root; root != nil && len(root.Entries) > 0 {
 		return root.Entries[0].Value.Span
 	}
 	return source.Span{}
 }
 
-// dropComments takes the lines that a config has lost out of the sources: at the values that it still gets from there,
-// and at those that are gone. A value that stays for other cells keeps its comment.
-func (d *Draft) dropComments(c *Cell, notes []note, say func(string, mark)) {
+// dropComments deletes the comment lines in c.Dropped from the sources: at the values that c still gets from them, at
+// the top of its files, and at deleted values. A value that remains only for other cells keeps its comment.
+func (d *Draft) dropComments(c *Cell, notes []commentedValue, report func(string, editRecord)) {
 	drop := func(name string, at source.Span, stays yamledit.Comment) {
 		f := d.files[name]
-		if f.isText || d.spared(name) {
+		if f.isText || d.isReadOnly(name) {
 			return
 		}
 		gone := f.comments()[at].Without(func(line string) bool {
@@ -102,13 +102,13 @@ func (d *Draft) dropComments(c *Cell, notes []note, say func(string, mark)) {
 		})
 		for _, line := range gone.Lines() {
 			f.dropped[at] = f.dropped[at].Plus(gone)
-			say("-"+line, mark{file: name})
+			report("-"+line, editRecord{file: name})
 		}
 	}
 	var all yamledit.Comment
 	for _, n := range notes {
 		all = all.Plus(n.Comment)
-		merged := c.view.raw.At(n.at)
+		merged := c.merged.raw.At(n.at)
 		for _, s := range d.sites(c, n.at) {
 			if s.depth == len(n.at) && (s.node.Kind != yamltree.Scalar || merged != nil && s.node.Span == merged.Span) {
 				drop(s.file, s.node.Span, n.Comment)
@@ -117,16 +117,16 @@ func (d *Draft) dropComments(c *Cell, notes []note, say func(string, mark)) {
 	}
 	for _, name := range slices.Sorted(maps.Keys(d.files)) {
 		if f := d.files[name]; slices.Contains(d.users[name], c) {
-			drop(name, f.first(), all)
-			for _, at := range f.gone() {
+			drop(name, f.headerSpan(), all)
+			for _, at := range f.deletedSpans() {
 				drop(name, at, yamledit.Comment{})
 			}
 		}
 	}
 }
 
-// gone returns the places of the values that were taken out of a file.
-func (f *file) gone() (places []source.Span) {
+// deletedSpans returns the spans of the values that edits have deleted from f.
+func (f *file) deletedSpans() (places []source.Span) {
 	if !f.changed() || f.doc.Root == nil {
 		return nil
 	}
@@ -142,47 +142,48 @@ func (f *file) gone() (places []source.Span) {
 	return places
 }
 
-// note is a value of a wanted config with its comment, which may be empty.
-type note struct {
+// commentedValue is a value of a wanted config with its comment, which may be empty.
+type commentedValue struct {
 	yamledit.Comment
 
 	at     yamltree.Path
 	edited bool // its value was added or changed
 }
 
-// notes appends a value of the wanted config, and those in it.
-func (c *Cell) notes(out []note, at yamltree.Path, n *yamltree.Node, edited bool) []note {
-	edited = edited || slices.ContainsFunc(c.marks, func(m mark) bool { return m.of == n })
-	out = append(out, note{c.Comments[n.Span], at, edited})
+// appendCommented appends n, the value at a path of the goal config, and all values inside it to out. edited says that
+// an enclosing value was added or changed.
+func (c *Cell) appendCommented(out []commentedValue, at yamltree.Path, n *yamltree.Node, edited bool) []commentedValue {
+	edited = edited || slices.ContainsFunc(c.records, func(m editRecord) bool { return m.goal == n })
+	out = append(out, commentedValue{c.Comments[n.Span], at, edited})
 	for _, e := range n.Entries {
-		out = c.notes(out, at.Key(e.Key.Name), e.Value, edited)
+		out = c.appendCommented(out, at.Key(e.Key.Name), e.Value, edited)
 	}
 	for i, item := range n.Items {
-		out = c.notes(out, at.Item(i), item, edited)
+		out = c.appendCommented(out, at.Item(i), item, edited)
 	}
 	return out
 }
 
-// home returns the place for a comment at a path: where its value was put, else a place near it in a file that was
-// edited for the cell, else the origin of the value.
-func (d *Draft) home(c *Cell, at yamltree.Path) mark {
-	for _, m := range slices.Backward(c.marks) {
-		if below, ok := yamledit.PathOf(d.Tree(m.file), m.at); m.of == c.Want.At(at) && ok && len(below) > 0 {
+// commentTarget returns where to write the comment of a config path: where an edit wrote its value, else near that path
+// in a file that was edited for c, else at the origin of the value.
+func (d *Draft) commentTarget(c *Cell, at yamltree.Path) editRecord {
+	for _, m := range slices.Backward(c.records) {
+		if below, ok := yamledit.PathOf(d.Tree(m.file), m.at); m.goal == c.Want.At(at) && ok && len(below) > 0 {
 			return m
 		}
 	}
-	var home mark
+	var home editRecord
 	best := -1
 	for _, s := range d.sites(c, at) {
 		score := 2 * s.depth
-		if slices.ContainsFunc(c.marks, func(m mark) bool { return m.file == s.file }) {
+		if slices.ContainsFunc(c.records, func(m editRecord) bool { return m.file == s.file }) {
 			score += 3 // more than one step of the path
 		}
 		if f := d.files[s.file]; s.depth == len(at) && len(f.dropped[s.node.Span].Lines()) > 0 {
 			score += 4 // it was reworded
 		}
-		if score > best && len(s.at) > 0 && !d.spared(s.file) {
-			home, best = mark{file: s.file, at: s.node.Span}, score
+		if score > best && len(s.at) > 0 && !d.isReadOnly(s.file) {
+			home, best = editRecord{file: s.file, at: s.node.Span}, score
 		}
 	}
 	return home

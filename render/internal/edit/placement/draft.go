@@ -19,29 +19,31 @@ import (
 	"tailor/render/internal/edit/changeset"
 )
 
-// Draft is a workspace whose files are trees, so that an edit is cheap to try.
+// Draft holds the source files of a workspace as trees in memory, so that an edit is cheap to try.
 type Draft struct {
 	Cells []*Cell
 
-	set    *changeset.Set
-	w      *render.Workspace
-	images []*image
-	done   []*group
-	files  map[string]*file
-	users  map[string][]*Cell     // of each file
-	spared func(file string) bool // such files are not edited
-	isNew  func(*Cell) bool       // see Confined
-	byKey  map[string]*group      // of the current round
-	err    error                  // of the first file that cannot be read or edited
+	set        *changeset.Set
+	w          *render.Workspace
+	images     []*image
+	done       []*group // the changes that were made, for the report
+	files      map[string]*file
+	users      map[string][]*Cell     // the cells that read each file
+	isReadOnly func(file string) bool // true for the files that must not be edited
+	isNew      func(*Cell) bool       // see ConfineToNewCells
+	byKey      map[string]*group      // of the current round
+	err        error                  // of the first file that cannot be read or edited
 }
 
+// file is a source file of a draft: YAML, or with isText the single string that `$text` loads.
 type file struct {
-	doc                *yamledit.Document
-	root               *yamltree.Node // with the edits so far
-	next               int            // which user to ask first: one that refused an edit will likely refuse the next
+	doc  *yamledit.Document
+	root *yamltree.Node // with the edits so far
+	// index of the cell to check first: one that rejected an edit will likely reject the next
+	nextUser           int
 	isText, isFragment bool
 	comments           func() yamledit.Comments // of doc
-	added, dropped     yamledit.Comments
+	added, dropped     yamledit.Comments        // comments to add and to delete when the file is written
 }
 
 func (f *file) changed() bool { return f.root != f.doc.Root }
@@ -62,9 +64,9 @@ type Layer struct {
 	Cells    []*Cell
 
 	rank int
-	// prepared is the layer of the tree from, which was tried last.
-	prepared *render.Layer
-	from     *yamltree.Node
+	// prepared caches the render layer that was built from the tree preparedFrom, which was tried last.
+	prepared     *render.Layer
+	preparedFrom *yamltree.Node
 }
 
 // Cell is a goal with its layers, in their order.
@@ -73,18 +75,18 @@ type Cell struct {
 
 	image   *image
 	Layers  []*Layer
-	view    *view // nil until it is needed
-	changes []*change
-	marks   []mark                    // of the edits that were made for it
-	moved   map[string]*yamltree.Node // items that were removed to be added elsewhere, with their names, by their data
+	merged  *mergedCell               // nil until it is needed
+	changes []*change                 // what still differs from the goal
+	records []editRecord              // of the edits that were made for it
+	moved   map[string]*yamltree.Node // items removed for a move, with names not filled in, by their data
 }
 
-// Open returns the draft of the sources in a set, in which the spared files stay. w was opened from the set, and goals
-// has each of its cells once.
-func Open(set *changeset.Set, w *render.Workspace, goals []Goal, spared map[string]bool) *Draft {
+// Open returns a draft of the sources in set. The files in readOnly are never edited. w must have been opened from set,
+// and goals must have each cell of w once.
+func Open(set *changeset.Set, w *render.Workspace, goals []Goal, readOnly map[string]bool) *Draft {
 	d := &Draft{set: set, w: w, files: map[string]*file{}, users: map[string][]*Cell{}}
-	isLinked := linked(w)
-	d.spared = func(name string) bool { return spared[name] || isLinked(name) }
+	isLinked := symlinkedFiles(w)
+	d.isReadOnly = func(name string) bool { return readOnly[name] || isLinked(name) }
 	images := map[*render.Image]*image{}
 	for _, img := range w.Images {
 		images[img] = d.addImage(img)
@@ -102,7 +104,7 @@ func Open(set *changeset.Set, w *render.Workspace, goals []Goal, spared map[stri
 			d.users[name] = append(d.users[name], c)
 		}
 		if !identical(g.Config, g.Want) || len(g.Added)+len(g.Dropped) > 0 {
-			c.changes = c.compare(d.viewOf(c).config)
+			c.changes = c.compare(d.mergedOf(c).config)
 		}
 	}
 	return d
@@ -130,8 +132,8 @@ func (img *image) addLayer(f *fragments.Fragment) *Layer {
 	return l
 }
 
-// LayerFor returns the layer with the condition of a fragment in the image of a cell, and adds it if it is new. All
-// images in a directory get it, so it returns nil if one of them cannot have the path.
+// LayerFor returns the layer that has the condition of f in the image of the given cell, and adds it if it is new. All
+// images in a directory share their fragments, so it returns nil if the path of f is invalid for one of them.
 func (d *Draft) LayerFor(of *Cell, f *fragments.Fragment) *Layer {
 	img := of.image
 	for _, l := range img.Layers[1:] {
@@ -159,7 +161,7 @@ func (d *Draft) LayerFor(of *Cell, f *fragments.Fragment) *Layer {
 	return img.Layers[len(img.Layers)-1]
 }
 
-// file reads a file once, as YAML or as one string.
+// file returns the named file, which it reads on first use: as YAML, or with isText as one string.
 func (d *Draft) file(name string, isText bool) *file {
 	if d.files[name] == nil {
 		raw, err := d.set.Read(name)
@@ -209,9 +211,10 @@ func encodedLike(file []byte, text string) []byte {
 	return []byte(text)
 }
 
-// linked returns the test whether a workspace knows a file, or its directory, by a symbolic link and by another path.
-// A draft has a tree for each path, so it would not see all cells that a change of such a file reaches.
-func linked(w *render.Workspace) func(name string) bool {
+// symlinkedFiles returns a function that reports whether w reaches a file, or its directory, by several paths because
+// of a symbolic link. A draft has one tree for each path, so it would miss some of the cells that an edit of such a
+// file affects.
+func symlinkedFiles(w *render.Workspace) func(name string) bool {
 	files, dirs, _ := w.Inputs()
 	first, linked := map[string]string{}, map[string]bool{}
 	for _, name := range append(files, dirs...) {

@@ -14,9 +14,10 @@ import (
 	"tailor/render/internal/edit/spell"
 )
 
-// value returns the new value of a change as a source must write it.
-func (ch *change) value() *yamltree.Node {
-	return cmp.Or(ch.cell.moved[items.DataKey(ch.now)], spell.Literal(ch.now))
+// sourceValue returns the goal value of ch as a source must write it: escaped, or for a moved item with its original
+// `${NAME}`s.
+func (ch *change) sourceValue() *yamltree.Node {
+	return cmp.Or(ch.cell.moved[items.DataKey(ch.goal)], spell.Literal(ch.goal))
 }
 
 // assignment is a new value for a site.
@@ -27,19 +28,19 @@ type assignment struct {
 	value *yamltree.Node
 }
 
-// assignments returns the ways to make a site give the new value of a change. Those that keep the most come first:
-// another value for one of its params, another text around its names, and the value itself.
+// assignments returns the ways to make s produce the goal value of ch, the least invasive first: change a param that s
+// uses, change the text around its names, or write the literal value.
 func (d *Draft) assignments(ch *change, s site) []assignment {
 	var given *yamltree.Node
 	if ch.old.Via != nil {
 		given = ch.old.Via.Params
 	}
-	return d.solve(ch.cell.view, given, assignment{site: s, value: ch.now})
+	return d.solveTemplate(ch.cell.merged, given, assignment{site: s, value: ch.goal})
 }
 
 // paramAssignments returns the assignments to params that make a change.
 func (d *Draft) paramAssignments(ch *change) []assignment {
-	if ch.now == nil || ch.old == nil || !template.Is(ch.old.Span.Text()) {
+	if ch.goal == nil || ch.old == nil || !template.Is(ch.old.Span.Text()) {
 		return nil
 	}
 	s := d.origin(ch.old)
@@ -49,15 +50,17 @@ func (d *Draft) paramAssignments(ch *change) []assignment {
 	return slices.DeleteFunc(d.assignments(ch, s), func(a assignment) bool { return a.node == s.node })
 }
 
-// solve returns the assignments after which a site is filled in to a value. given are the params of its part.
-func (d *Draft) solve(v *view, given *yamltree.Node, goal assignment) []assignment {
+// solveTemplate returns the assignments, each sufficient alone, after which the site of goal yields goal.value once its
+// names are filled in. It follows params recursively. partParams are the params passed to the part that has the site,
+// or nil.
+func (d *Draft) solveTemplate(v *mergedCell, partParams *yamltree.Node, goal assignment) []assignment {
 	var out []assignment
-	now, pieces := goal.value, split(goal.node, v, given)
+	now, pieces := goal.value, splitTemplate(goal.node, v, partParams)
 	for i, p := range pieces {
-		rest, starts := strings.CutPrefix(now.Value, filled(pieces[:i]))
-		text, ends := strings.CutSuffix(rest, filled(pieces[i+1:]))
+		rest, starts := strings.CutPrefix(now.Value, joinPieces(pieces[:i]))
+		text, ends := strings.CutSuffix(rest, joinPieces(pieces[i+1:]))
 		inner := assignment{d.origin(v.names.Params.Get(p.name)), p.name, now}
-		if n := given.Get(p.name); n != nil {
+		if n := partParams.Get(p.name); n != nil {
 			inner.site, inner.param = d.origin(n), ""
 		}
 		if inner.node == nil || !starts || !ends || now.Kind != yamltree.Scalar || v.faults > 0 {
@@ -66,16 +69,17 @@ func (d *Draft) solve(v *view, given *yamltree.Node, goal assignment) []assignme
 		if len(pieces) > 1 || goal.node.Style != yamltree.Plain {
 			inner.value = paramValue(text, inner.node)
 		}
-		out = append(out, d.solve(v, nil, inner)...)
+		out = append(out, d.solveTemplate(v, nil, inner)...)
 	}
-	if goal.value = withNames(pieces, now); goal.value != nil {
+	if goal.value = keepNames(pieces, now); goal.value != nil {
 		out = append(out, goal)
 	}
 	goal.value = spell.Literal(now)
 	return append(out, goal)
 }
 
-// paramValue makes the value of a param that gives a text. It is a number if it was one.
+// paramValue returns a node for a param that must expand to text. It is a string if old is one, and otherwise keeps the
+// type that text has in YAML, such as a number.
 func paramValue(text string, old *yamltree.Node) *yamltree.Node {
 	if n := yamledit.Value(text); n != nil && n.Value == text && old.Type != yamltree.String {
 		return n
@@ -86,7 +90,7 @@ func paramValue(text string, old *yamltree.Node) *yamltree.Node {
 // piece is a name in a template with its value, or the text between two names.
 type piece struct{ name, text string }
 
-func filled(pieces []piece) string {
+func joinPieces(pieces []piece) string {
 	var b strings.Builder
 	for _, p := range pieces {
 		b.WriteString(p.text)
@@ -94,8 +98,8 @@ func filled(pieces []piece) string {
 	return b.String()
 }
 
-// split returns the pieces of a template, or nil for a value without names.
-func split(n *yamltree.Node, v *view, given *yamltree.Node) (out []piece) {
+// splitTemplate returns the pieces of a template, or nil for a value without names.
+func splitTemplate(n *yamltree.Node, v *mergedCell, partParams *yamltree.Node) (out []piece) {
 	if len(directives.UsedNames(n)) == 0 {
 		return nil
 	}
@@ -103,7 +107,7 @@ func split(n *yamltree.Node, v *view, given *yamltree.Node) (out []piece) {
 	for _, p := range parts {
 		if p.IsName {
 			value, _ := v.names.Fill(yamledit.String(template.Ref(p.Text)), "")
-			out = append(out, piece{p.Text, cmp.Or(given.Get(p.Text), value).Value})
+			out = append(out, piece{p.Text, cmp.Or(partParams.Get(p.Text), value).Value})
 		} else if p.Text != "" {
 			out = append(out, piece{text: p.Text})
 		}
@@ -111,18 +115,18 @@ func split(n *yamltree.Node, v *view, given *yamltree.Node) (out []piece) {
 	return out
 }
 
-// withNames returns a template for a string that keeps the names of an old one where their values are still there, or
-// nil if there are none. A name must not become a part of another word.
-func withNames(old []piece, now *yamltree.Node) *yamltree.Node {
+// keepNames returns the string now as a template that uses the names in old wherever their values still occur, or nil
+// if none does: `box-${edition}` and "hub-pro" give `hub-${edition}`. A name must not become part of another word.
+func keepNames(old []piece, now *yamltree.Node) *yamltree.Node {
 	var text strings.Builder
 	done, hasName, oldEnd := 0, false, 0
-	for i, start := range positions(old, now.Value) {
+	for i, start := range locatePieces(old, now.Value) {
 		p := old[i]
 		if oldEnd += len(p.text); p.name == "" || start < 0 {
 			continue
 		}
 		end := start + len(p.text)
-		was, is := neighbors(filled(old), oldEnd-len(p.text), oldEnd), neighbors(now.Value, start, end)
+		was, is := adjoiningText(joinPieces(old), oldEnd-len(p.text), oldEnd), adjoiningText(now.Value, start, end)
 		if (is[0] == "" || is[0] == was[0]) && (is[1] == "" || is[1] == was[1]) {
 			text.WriteString(template.Escape(now.Value[done:start]) + template.Ref(p.name))
 			done, hasName = end, true
@@ -134,9 +138,9 @@ func withNames(old []piece, now *yamltree.Node) *yamltree.Node {
 	return yamltree.NewString(text.String()+template.Escape(now.Value[done:]), now.Style, now.Span)
 }
 
-// positions returns where a text has each piece, or -1. It takes the last pieces from the end of the text, and the
-// others in their order where they are unambiguous.
-func positions(pieces []piece, text string) []int {
+// locatePieces returns the offset of each piece in text, or -1. It matches the last pieces against the end of text, and
+// the others in order where they are unambiguous.
+func locatePieces(pieces []piece, text string) []int {
 	starts := slices.Repeat([]int{-1}, len(pieces))
 	for n := len(pieces); n > 0 && strings.HasSuffix(text, pieces[n-1].text); n-- {
 		text = strings.TrimSuffix(text, pieces[n-1].text)
@@ -151,9 +155,9 @@ func positions(pieces []piece, text string) []int {
 	return starts
 }
 
-// neighbors returns what joins a part of a text to a longer word on its left and on its right: letters and digits, or
-// the dot in a version number. A part such as `/opt/` ends its words by itself.
-func neighbors(text string, start, end int) [2]string {
+// adjoiningText returns what joins text[start:end] to a longer word on its left and on its right: letters and digits,
+// or the dot of a version number. A side that ends in punctuation, as in `/opt/`, needs no boundary and gives "".
+func adjoiningText(text string, start, end int) [2]string {
 	isAlnum := func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 	isDot := func(i int) bool {
 		return i > 0 && i+1 < len(text) && text[i] == '.' && strings.Trim(text[i-1:i+2], "0123456789") == "."

@@ -12,8 +12,9 @@ import (
 	"tailor/render/internal/edit/spell"
 )
 
-// into returns the edit that adds a section to a layer. value is the part of it to report.
-func (d *Draft) into(l *Layer, name string, section, value *yamltree.Node) edit {
+// addToLayer returns the edit that merges section into the top-level key name of l, `config` or `params`. value is the
+// node in section whose position is reported.
+func (d *Draft) addToLayer(l *Layer, name string, section, value *yamltree.Node) edit {
 	root := d.Tree(l.File)
 	both := axes.Join(root.At(l.At), yamledit.Map(name, section))
 	return edit{trees: map[string]*yamltree.Node{l.File: yamledit.With(root, l.At, both)}, at: value.Span}
@@ -25,58 +26,61 @@ func (d *Draft) overrides(ch *change, l *Layer) []edit {
 	for _, a := range d.paramAssignments(ch) {
 		for _, n := range []*yamltree.Node{a.value, spell.Directive(directives.KeySet, a.value)} {
 			if a.param != "" {
-				out = append(out, d.into(l, "params", yamledit.Map(a.param, n), a.value))
+				out = append(out, d.addToLayer(l, "params", yamledit.Map(a.param, n), a.value))
 			}
 		}
 	}
-	if whole := ch.ofUnnamedItem(); whole != nil {
-		item := spell.KeepingNames(ch.cell.view.raw.At(whole.at), whole.old, whole.now)
+	if whole := ch.widenToUnnamedItem(); whole != nil {
+		item := spell.KeepingNames(ch.cell.merged.raw.At(whole.at), whole.old, whole.goal)
 		for _, n := range whole.contributions(item) {
-			out = append(out, d.into(l, "config", whole.nested(parent(whole.at), n), item))
+			out = append(out, d.addToLayer(l, "config", whole.wrapInPath(parent(whole.at), n), item))
 		}
 	}
 	at := ch.at
 	if ch.isItem() {
 		at = parent(at)
 	}
-	for _, value := range ch.values() {
+	for _, value := range ch.valueForms() {
 		for _, n := range ch.contributions(value) {
 			shown := value
 			if value == nil {
 				shown = cmp.Or(n.At(yamledit.Keys(directives.KeyRemove).Item(0)), n)
 			}
-			out = append(out, d.into(l, "config", ch.nested(at, n), shown))
+			out = append(out, d.addToLayer(l, "config", ch.wrapInPath(at, n), shown))
 		}
 	}
 	return out
 }
 
-// ofUnnamedItem returns the change of the whole item around a change, if no key names that item, else nil. A `$merge`
-// could only find it by its position, and would hit another item once somebody inserts one. Disks keep their positions.
-func (ch *change) ofUnnamedItem() *change {
-	view := ch.cell.view
+// widenToUnnamedItem returns a change of the whole list item around ch if no key identifies that item, and otherwise
+// nil. A `$merge` could find it only by index, and would hit another item once somebody inserts one. Disk layouts are
+// exempt: disks keep their indexes.
+func (ch *change) widenToUnnamedItem() *change {
+	view := ch.cell.merged
 	for i, step := range parent(ch.at) {
 		if step.Index >= 0 && ch.at[0].Key != ic.LayoutKey && spell.IDOf(view.raw.At(ch.at[:i]).Items, step.Index) == nil {
 			at, wanted := ch.at[:i+1], ch.wanted[:i+1]
 			return &change{
-				position: position{at, wanted, ch.name}, cell: ch.cell, old: view.config.At(at), now: ch.cell.Want.At(wanted),
+				position: position{at, wanted, ch.name}, cell: ch.cell, old: view.config.At(at), goal: ch.cell.Want.At(wanted),
 			}
 		}
 	}
 	return nil
 }
 
-// values returns the ways to write the new value of a change. That of a removal is nil.
-func (ch *change) values() []*yamltree.Node {
-	if ch.old != nil && ch.now != nil {
-		if n := withNames(split(ch.cell.view.raw.At(ch.at), ch.cell.view, nil), ch.now); n != nil {
-			return []*yamltree.Node{n, ch.value()}
+// valueForms returns the ways to write the goal value of ch: with the names of the old template if possible, then
+// literally. For a removal it returns one nil.
+func (ch *change) valueForms() []*yamltree.Node {
+	if ch.old != nil && ch.goal != nil {
+		if n := keepNames(splitTemplate(ch.cell.merged.raw.At(ch.at), ch.cell.merged, nil), ch.goal); n != nil {
+			return []*yamltree.Node{n, ch.sourceValue()}
 		}
 	}
-	return []*yamltree.Node{ch.value()}
+	return []*yamltree.Node{ch.sourceValue()}
 }
 
-// contributions returns what a layer can say to make a change: about its key, or about the list of its item.
+// contributions returns what a layer could write to make ch with value, the simplest first: at the changed key or, for
+// an item, at its list. value is nil for a removal.
 func (ch *change) contributions(value *yamltree.Node) []*yamltree.Node {
 	switch {
 	case !ch.isItem() && value == nil:
@@ -84,7 +88,7 @@ func (ch *change) contributions(value *yamltree.Node) []*yamltree.Node {
 	case !ch.isItem():
 		return []*yamltree.Node{value, spell.Directive(directives.KeySet, value)}
 	}
-	list, i := ch.cell.view.raw.At(parent(ch.at)).Items, last(ch.at).Index
+	list, i := ch.cell.merged.raw.At(parent(ch.at)).Items, last(ch.at).Index
 	var out []*yamltree.Node
 	var removal *yamltree.Node
 	before, after := i-ch.slack-1, i
@@ -112,8 +116,9 @@ func (ch *change) contributions(value *yamltree.Node) []*yamltree.Node {
 	return out
 }
 
-// nested returns a config that says something at a path. It merges items on the path by their keys, or by position.
-func (ch *change) nested(at yamltree.Path, n *yamltree.Node) *yamltree.Node {
+// wrapInPath returns a `config` that has n at the path at. A list item on that path becomes a `$merge`, by key if
+// possible and otherwise by index.
+func (ch *change) wrapInPath(at yamltree.Path, n *yamltree.Node) *yamltree.Node {
 	if len(at) == 0 {
 		return n
 	}
@@ -123,26 +128,26 @@ func (ch *change) nested(at yamltree.Path, n *yamltree.Node) *yamltree.Node {
 		if wanted := ch.cell.Want.At(ch.wanted[:len(at)-1]); wanted.Get(step.Key) != nil {
 			entry.Key = wanted.Entries[wanted.Index(step.Key)].Key // with its quotes, or without
 		}
-		return ch.nested(parent(at), yamledit.WithEntry(nil, 0, entry))
+		return ch.wrapInPath(parent(at), yamledit.WithEntry(nil, 0, entry))
 	}
 	by := yamledit.Map("index", yamledit.Value(strconv.Itoa(step.Index)))
-	if id := spell.IDOf(ch.cell.view.raw.At(parent(at)).Items, step.Index); id != nil && n.Get(id.Keys()[0]) == nil {
+	if id := spell.IDOf(ch.cell.merged.raw.At(parent(at)).Items, step.Index); id != nil && n.Get(id.Keys()[0]) == nil {
 		by, n = yamledit.Map("key", yamledit.String(id.Keys()[0])), yamledit.WithEntry(n, 0, id.Entries[0])
 	}
-	return ch.nested(parent(at),
+	return ch.wrapInPath(parent(at),
 		yamledit.Map(directives.KeyMerge, yamledit.With(by, yamledit.Keys("items"), yamledit.List(n))))
 }
 
 // replacements proposes to replace the value of a change, or a list or a map around it, with the wanted one. Only a
 // feature can apply after the fragment of a cell, and only `$force` wins against it.
 func (d *Draft) replacements(ch *change, l *Layer) []edit {
-	out := d.demotions(ch, l)
+	out := d.demoteFeatureValue(ch, l)
 	for depth := len(ch.at); depth >= 0; depth-- {
 		at, want := ch.at[:depth], ch.cell.Want.At(ch.wanted[:depth])
 		if want == nil || depth > 0 && last(at).Index >= 0 {
 			continue
 		}
-		value := spell.KeepingNames(ch.cell.view.raw.At(at), ch.cell.view.config.At(at), want)
+		value := spell.KeepingNames(ch.cell.merged.raw.At(at), ch.cell.merged.config.At(at), want)
 		ways := []*yamltree.Node{spell.Directive(directives.KeySet, value)}
 		if depth < len(ch.at) && want.Kind == yamltree.List {
 			ways[0] = spell.Directive(directives.KeyReplace, value)
@@ -154,15 +159,15 @@ func (d *Draft) replacements(ch *change, l *Layer) []edit {
 			ways = append(ways, spell.Directive(directives.KeyForce, value))
 		}
 		for _, n := range ways {
-			out = append(out, d.into(l, "config", ch.nested(at, n), value))
+			out = append(out, d.addToLayer(l, "config", ch.wrapInPath(at, n), value))
 		}
 	}
 	return out
 }
 
-// demotions proposes to make the value of a feature a `$default`, so that an earlier layer can remove its key.
-func (d *Draft) demotions(ch *change, l *Layer) []edit {
-	if ch.now != nil || ch.isItem() {
+// demoteFeatureValue proposes to make the value of a feature a `$default`, so that an earlier layer can remove its key.
+func (d *Draft) demoteFeatureValue(ch *change, l *Layer) []edit {
+	if ch.goal != nil || ch.isItem() {
 		return nil
 	}
 	var out []edit

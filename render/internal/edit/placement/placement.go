@@ -33,13 +33,13 @@
 //
 // # Limits
 //
-//   - The search is greedy. It never takes an edit back, and leaves overrides that package tidy may remove.
+//   - The search is greedy. It never undoes an edit, and leaves overrides that package tidy may remove.
 //   - An edit can make the other items of a list pair differently, so the changes are grouped again in rounds. After
 //     [mostRounds] only whole values are replaced, which always ends.
 //   - Each trial merges whole cells, so the time is the number of changes times the size of their configs.
 //   - A `$force`, or a feature that applies after the last fragment of a cell, can leave no place: [CodeNoPlace].
 //   - It sees configs, not images. A file that it edits may be the script of another cell. Package prove finds that,
-//     and the caller tries again with that file spared.
+//     and the caller tries again with that file read-only.
 package placement
 
 import (
@@ -84,26 +84,28 @@ type Place struct {
 	Line int
 }
 
-// Reach edits the sources until each cell that does not wait has its config.
+// Reach edits the sources until each cell that is not deferred has its goal config.
 func (d *Draft) Reach(ctx context.Context) error {
-	return d.reach(ctx, func(*change) bool { return true })
+	return d.applyChanges(ctx, func(*change) bool { return true })
 }
 
-// Admit ends the waiting of a cell, and makes those of its changes that a param or an included file of its own is for.
+// Admit ends the deferral of the new cell c. It then makes only the changes that can be made in a param, or in an
+// included file that c alone uses.
 func (d *Draft) Admit(ctx context.Context, c *Cell) error {
 	c.Deferred = false
-	c.changes = c.compare(d.viewOf(c).config)
+	c.changes = c.compare(d.mergedOf(c).config)
 	isOwn := func(name string) bool { return len(d.users[name]) == 1 && c.image.byPath[name] == nil }
-	hasOwn := slices.ContainsFunc(slices.Collect(maps.Values(c.view.included)), isOwn)
-	return d.reach(ctx, func(ch *change) bool {
+	hasOwn := slices.ContainsFunc(slices.Collect(maps.Values(c.merged.included)), isOwn)
+	return d.applyChanges(ctx, func(ch *change) bool {
 		return len(d.paramAssignments(ch)) > 0 ||
 			hasOwn && slices.ContainsFunc(d.sites(ch.cell, ch.at), func(s site) bool { return isOwn(s.file) && s.depth > 0 })
 	})
 }
 
-func (d *Draft) reach(ctx context.Context, takes func(*change) bool) error {
+// applyChanges makes the selected changes, group by group and in rounds, until none is left.
+func (d *Draft) applyChanges(ctx context.Context, selected func(*change) bool) error {
 	for round := 0; d.err == nil; round++ {
-		groups := slices.DeleteFunc(d.groups(), func(g *group) bool { return !takes(g.first) })
+		groups := slices.DeleteFunc(d.groups(), func(g *group) bool { return !selected(g.first) })
 		if len(groups) == 0 {
 			break
 		}
@@ -117,7 +119,7 @@ func (d *Draft) reach(ctx context.Context, takes func(*change) bool) error {
 	return d.err
 }
 
-// Write puts the edits into the set, with the comments that came with them.
+// Write writes the edited files and their comments to the change set, and returns a report of the changes.
 func (d *Draft) Write() ([]Placed, error) {
 	commented := d.placeComments()
 	d.write()
@@ -129,14 +131,14 @@ func (d *Draft) Write() ([]Placed, error) {
 
 // group is the same change in some cells of an image.
 type group struct {
-	first *change
-	cells []*Cell
-	open  map[*Cell]*change // of the cells that still need it
-	marks []mark
+	first   *change
+	cells   []*Cell
+	pending map[*Cell]*change // the change of each cell that still needs it
+	records []editRecord      // where the edits for this change were made
 
 	fragments map[*Cell]*Layer // see [Draft.inNewFragments]
 
-	comment string // in place of first, if a comment is the whole change
+	label string // the text of the report if first is nil: for a comment or a [Step]
 }
 
 func (g *group) add(c *Cell) {
@@ -160,15 +162,15 @@ func (d *Draft) groups() []*group {
 		}
 	}
 	slices.SortStableFunc(out, func(a, b *group) int {
-		return cmp.Or(a.first.turn()-b.first.turn(), len(b.cells)-len(a.cells))
+		return cmp.Or(a.first.sortOrder()-b.first.sortOrder(), len(b.cells)-len(a.cells))
 	})
 	return out
 }
 
-// each yields the change of each cell that still needs it.
-func (g *group) each(yield func(*change) bool) {
+// eachPending yields the change of each cell that still needs it.
+func (g *group) eachPending(yield func(*change) bool) {
 	for _, c := range g.cells {
-		if ch := g.open[c]; ch != nil && !yield(ch) {
+		if ch := g.pending[c]; ch != nil && !yield(ch) {
 			return
 		}
 	}
@@ -182,7 +184,7 @@ func (d *Draft) report(groups []*group) []Placed {
 	}
 	var out []Placed
 	for _, g := range groups {
-		p := Placed{Change: g.comment}
+		p := Placed{Change: g.label}
 		if g.first != nil {
 			p.Change = g.first.String()
 		}
@@ -190,8 +192,8 @@ func (d *Draft) report(groups []*group) []Placed {
 			p.Cells = append(p.Cells, c.Cell)
 		}
 		seen := map[Place]bool{}
-		for _, m := range g.marks {
-			m = d.whereNow(m, g.cells[0])
+		for _, m := range g.records {
+			m = d.followMove(m, g.cells[0])
 			place := Place{File: m.file}
 			if at, ok := yamledit.PathOf(d.files[m.file].root, m.at); ok && !m.at.IsZero() && len(at) > 0 {
 				if written[m.file] == nil {
@@ -204,18 +206,19 @@ func (d *Draft) report(groups []*group) []Placed {
 				seen[place], p.Places = true, append(p.Places, place)
 			}
 		}
-		if len(p.Places) > 0 || g.first != nil && len(g.marks) > 0 {
+		if len(p.Places) > 0 || g.first != nil && len(g.records) > 0 {
 			out = append(out, p)
 		}
 	}
 	return out
 }
 
-// whereNow follows a value that has moved to another layer of a cell.
-func (d *Draft) whereNow(m mark, c *Cell) mark {
+// followMove returns m with the file that has its value now, which may be another layer of c. It returns m unchanged if
+// the value is not found.
+func (d *Draft) followMove(m editRecord, c *Cell) editRecord {
 	for i, name := 0, m.file; !m.at.IsZero(); i, name = i+1, c.Layers[i].File {
 		if _, ok := yamledit.PathOf(d.Tree(name), m.at); ok {
-			return mark{name, m.at, m.of}
+			return editRecord{name, m.at, m.goal}
 		} else if i == len(c.Layers) {
 			break
 		}

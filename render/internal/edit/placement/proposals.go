@@ -10,7 +10,7 @@ import (
 
 // undoOverride proposes to delete the override that has given the cell its old value.
 func (d *Draft) undoOverride(_ *group, ch *change) []edit {
-	return d.undoings(ch, d.sites(ch.cell, ch.at))
+	return d.overrideRemovals(ch, d.sites(ch.cell, ch.at))
 }
 
 // hasOrigin reports whether the change is to something that a source has: an old value, or the list item around it.
@@ -21,7 +21,7 @@ func (d *Draft) editAtOrigin(_ *group, ch *change) []edit {
 	if !ch.hasOrigin() {
 		return nil
 	}
-	return d.inPlace(ch, d.sites(ch.cell, ch.at))
+	return d.inPlaceEdits(ch, d.sites(ch.cell, ch.at))
 }
 
 // addAtOrigin proposes to write a new key or item into the files that have the map or list around it.
@@ -29,7 +29,7 @@ func (d *Draft) addAtOrigin(_ *group, ch *change) []edit {
 	if ch.hasOrigin() {
 		return nil
 	}
-	return d.inPlace(ch, d.sites(ch.cell, ch.at))
+	return d.inPlaceEdits(ch, d.sites(ch.cell, ch.at))
 }
 
 // editWithAnchors is [Draft.withAnchors] for a change of an old value.
@@ -51,7 +51,7 @@ func (d *Draft) addWithAnchors(g *group, ch *change) []edit {
 // inExactLayer proposes overrides in the existing layers that apply to exactly the cells that need the change.
 func (d *Draft) inExactLayer(g *group, ch *change) (edits []edit) {
 	for _, l := range ch.cell.Layers {
-		if len(l.Cells) == len(g.open) && d.isWithin(l, g) {
+		if len(l.Cells) == len(g.pending) && d.existsWithinGroup(l, g) {
 			edits = append(edits, d.overrides(ch, l)...)
 		}
 	}
@@ -66,19 +66,19 @@ func (d *Draft) inExactFragment(g *group, ch *change) []edit {
 	return nil
 }
 
-// isWithin reports whether a layer exists, and all its cells need the change of a group.
-func (d *Draft) isWithin(l *Layer, g *group) bool {
+// existsWithinGroup reports whether the file of l exists, and all cells of l still need the change of g.
+func (d *Draft) existsWithinGroup(l *Layer, g *group) bool {
 	exists := d.Tree(l.File) != nil || d.w.File(l.File) != nil
-	return exists && !slices.ContainsFunc(l.Cells, func(c *Cell) bool { return g.open[c] == nil })
+	return exists && !slices.ContainsFunc(l.Cells, func(c *Cell) bool { return g.pending[c] == nil })
 }
 
 // inPartialLayers proposes to repeat the change in an existing file that serves a part of its cells, and no other cell.
 func (d *Draft) inPartialLayers(g *group, ch *change) (edits []edit) {
 	if ch.old == nil {
-		edits = d.inPlace(ch, d.sites(ch.cell, ch.at))
+		edits = d.inPlaceEdits(ch, d.sites(ch.cell, ch.at))
 	}
 	for _, l := range ch.cell.Layers {
-		if d.isWithin(l, g) {
+		if d.existsWithinGroup(l, g) {
 			edits = append(edits, d.overrides(ch, l)...)
 		}
 	}
@@ -102,12 +102,12 @@ func (d *Draft) inNewFragments(g *group, ch *change) []edit {
 // exactLayers returns layers, new or existing, that together apply to exactly the cells that still need the change.
 func (d *Draft) exactLayers(g *group) []*Layer {
 	img := g.first.cell.image
-	some := make([]matrix.Cell, 0, len(g.open))
-	for ch := range g.each {
+	some := make([]matrix.Cell, 0, len(g.pending))
+	for ch := range g.eachPending {
 		some = append(some, ch.cell.Cell.Values)
 	}
 	var out []*Layer
-	for _, f := range cover.Fragments(img.Matrix, some, img.Cells, len(yamltree.Lines(g.first.now))) {
+	for _, f := range cover.Fragments(img.Matrix, some, img.Cells, len(yamltree.Lines(g.first.goal))) {
 		if l := d.LayerFor(g.first.cell, f); l != nil {
 			out = append(out, l)
 		}

@@ -9,7 +9,7 @@ import (
 	"tailor/render/internal/edit/spell"
 )
 
-// removals proposes to take a site out of its file.
+// removals proposes to delete s from its file, with and without the maps and lists that become empty.
 func (d *Draft) removals(s site) []edit {
 	roots := spell.Pruned(d.Tree(s.file), s.at)
 	out := make([]edit, len(roots))
@@ -19,15 +19,15 @@ func (d *Draft) removals(s site) []edit {
 	return out
 }
 
-// undoings proposes to remove what overrides an inherited value: a directive, a later value or a param.
-func (d *Draft) undoings(ch *change, sites []site) []edit {
+// overrideRemovals proposes to remove what overrides an inherited value: a directive, a later value or a param.
+func (d *Draft) overrideRemovals(ch *change, sites []site) []edit {
 	var out []edit
 	for _, s := range sites {
 		if d.mayOverride(ch, s, sites) {
 			out = append(out, d.removals(s)...)
 		}
 		for _, item := range s.key(directives.KeyRemove).items() {
-			if ch.now != nil && ch.isItem() && ch.mayName(item.node) {
+			if ch.goal != nil && ch.isItem() && ch.mayMatchGoal(item.node) {
 				out = append(out, d.undoRemove(ch, item)...)
 			}
 		}
@@ -59,19 +59,20 @@ func (d *Draft) mayOverride(ch *change, s site, all []site) bool {
 		return s.node.Get(directives.KeyInclude) == nil
 	}
 	isRival := func(other site) bool { return other.depth == s.depth && other.node != s.node }
-	return ch.now != nil && s.node.Kind != yamltree.Map && d.files[s.file].isFragment &&
-		slices.ContainsFunc(all, isRival) && s.node.Span == ch.cell.view.raw.At(ch.at[:min(s.depth, ch.known())]).Span
+	return ch.goal != nil && s.node.Kind != yamltree.Map && d.files[s.file].isFragment &&
+		slices.ContainsFunc(all, isRival) &&
+		s.node.Span == ch.cell.merged.raw.At(ch.at[:min(s.depth, ch.existingDepth())]).Span
 }
 
-// known returns the length of the longest part of the path that the current config has.
-func (ch *change) known() int {
+// existingDepth returns the length of the longest part of the path that the current config has.
+func (ch *change) existingDepth() int {
 	if ch.old == nil {
 		return len(ch.at) - 1
 	}
 	return len(ch.at)
 }
 
-// mayName reports whether an item of a `$remove` may name the item that a change brings back.
-func (ch *change) mayName(item *yamltree.Node) bool {
-	return item.Has(yamltree.HasDirective) || item.Has(yamltree.HasTemplate) || yamltree.Equal(item, ch.now)
+// mayMatchGoal reports whether item, from a `$remove`, may match the list item that ch adds back.
+func (ch *change) mayMatchGoal(item *yamltree.Node) bool {
+	return item.Has(yamltree.HasDirective) || item.Has(yamltree.HasTemplate) || yamltree.Equal(item, ch.goal)
 }

@@ -9,34 +9,36 @@ import (
 	"tailor/render/internal/edit/spell"
 )
 
-// shortestRun is the least number of items that are placed at once. One by one, the time would grow with its square.
-// See BenchmarkFastPath/absorb.
+// shortestRun is the least number of list items that are placed in one edit. Placing them one by one takes quadratic
+// time. See BenchmarkFastPath/absorb.
 const shortestRun = 8
 
-// placeRuns follows an item that was just added or removed with the others that the same cells add after it, or remove
-// from its list. placed has the change of each cell.
+// placeRuns is a fast path for long lists. After g has added or removed an item, it makes one edit for the items that
+// the same cells add right after it, or remove from the same list. placed has the change that was just made in each
+// cell.
 func (d *Draft) placeRuns(g *group, placed map[*Cell]*change) {
 	tried := map[string]bool{}
 	for _, c := range g.cells {
 		first := placed[c]
-		if first == nil || !first.isItem() || len(c.changes) < shortestRun || len(c.marks) == 0 {
+		if first == nil || !first.isItem() || len(c.changes) < shortestRun || len(c.records) == 0 {
 			continue
 		}
-		m := c.marks[len(c.marks)-1]
+		m := c.records[len(c.records)-1]
 		if tried[m.file] {
 			continue
 		}
 		tried[m.file] = true
 		if run := d.runAfter(first, g); len(run) >= shortestRun {
 			e := edit{trees: map[string]*yamltree.Node{m.file: withRun(d.Tree(m.file), m.at, run)}, isRun: true}
-			if outcomes := d.outcomes(g, e, false); outcomes != nil {
+			if outcomes := d.simulateAll(g, e, false); outcomes != nil {
 				d.accept(g, e, outcomes)
 			}
 		}
 	}
 }
 
-// runAfter returns the changes that can go where another one went.
+// runAfter returns the pending changes that continue first for the same cells as g: additions of the directly following
+// items, or other removals from the same list.
 func (d *Draft) runAfter(first *change, g *group) []*change {
 	var run []*change
 	for _, ch := range first.cell.changes {
@@ -45,7 +47,7 @@ func (d *Draft) runAfter(first *change, g *group) []*change {
 			continue
 		}
 		isNext := last(ch.wanted).Index == last(first.wanted).Index+1+len(run)
-		if first.old == nil && ch.old == nil && isNext || first.now == nil && ch.now == nil && ch.moved == first.moved {
+		if first.old == nil && ch.old == nil && isNext || first.goal == nil && ch.goal == nil && ch.moved == first.moved {
 			run = append(run, ch)
 			ch.cell.rememberMoved(ch)
 		}
@@ -53,13 +55,13 @@ func (d *Draft) runAfter(first *change, g *group) []*change {
 	return run
 }
 
-// withRun returns a file with the items of a run after the one at a span. That is in a `$remove` if they are removed.
-// Without such an item, they are taken out of the lists of the file.
+// withRun returns root with the items of run inserted after the list item whose span is after; for removals, that list
+// is a `$remove`. If root has no such item, it deletes the items of run from the lists of root.
 func withRun(root *yamltree.Node, after source.Span, run []*change) *yamltree.Node {
 	values, gone := make([]*yamltree.Node, len(run)), map[source.Span]bool{}
 	for i, ch := range run {
-		if values[i] = ch.value(); ch.now == nil {
-			values[i], gone[ch.old.Span] = spell.Anchor(ch.cell.view.raw.At(parent(ch.at)).Items, last(ch.at).Index), true
+		if values[i] = ch.sourceValue(); ch.goal == nil {
+			values[i], gone[ch.old.Span] = spell.Anchor(ch.cell.merged.raw.At(parent(ch.at)).Items, last(ch.at).Index), true
 		}
 	}
 	if at, _ := yamledit.PathOf(root, after); len(at) > 0 && last(at).Index >= 0 {

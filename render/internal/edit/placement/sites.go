@@ -14,7 +14,7 @@ type site struct {
 	file  string
 	at    yamltree.Path // in the file
 	node  *yamltree.Node
-	depth int // the length of that path
+	depth int // how many steps of the config path lead to node
 }
 
 func (s site) key(name string) site { return site{s.file, s.at.Key(name), s.node.Get(name), s.depth} }
@@ -36,20 +36,21 @@ func (s site) items() []site {
 	return out
 }
 
+// isPlain reports whether s holds data, not a directive.
 func (s site) isPlain() bool { return !directives.IsDirective(s.node) && !directives.IsUnset(s.node) }
 
-// search follows a path of a config through the sources of a cell.
-type search struct {
+// siteSearch follows a path of a config through the sources of a cell.
+type siteSearch struct {
 	*Draft
 
-	view  *view
-	path  yamltree.Path
-	found []site
+	merged *mergedCell
+	path   yamltree.Path
+	found  []site
 }
 
 // sites returns the sites of a path in the order of the layers, outer ones first.
 func (d *Draft) sites(c *Cell, path yamltree.Path) []site {
-	s := search{Draft: d, view: c.view, path: path}
+	s := siteSearch{Draft: d, merged: c.merged, path: path}
 	for _, l := range c.Layers {
 		s.visit(d.layerSite(l).key("config"))
 	}
@@ -60,7 +61,7 @@ func (d *Draft) layerSite(l *Layer) site {
 	return site{file: l.File, at: l.At, node: d.Tree(l.File).At(l.At)}
 }
 
-func (s *search) visit(at site) {
+func (s *siteSearch) visit(at site) {
 	if at.node == nil {
 		return
 	}
@@ -69,7 +70,7 @@ func (s *search) visit(at site) {
 	case directives.IsDirective(at.node):
 	case at.depth == len(s.path):
 	case at.node.Kind == yamltree.List:
-		s.list(at)
+		s.visitList(at)
 	case s.path[at.depth].Index < 0:
 		below := at.key(s.path[at.depth].Key)
 		below.depth++
@@ -83,7 +84,7 @@ func (s *search) visit(at site) {
 			s.visit(s.included(operand))
 		case directives.MergedItems:
 			if at.depth < len(s.path) {
-				s.list(operand)
+				s.visitList(operand)
 			}
 		case directives.NamedItems:
 		}
@@ -91,18 +92,19 @@ func (s *search) visit(at site) {
 }
 
 // included returns the content of the file that a path names.
-func (s *search) included(path site) site {
-	name, ok := s.view.included[path.node.Span]
+func (s *siteSearch) included(path site) site {
+	name, ok := s.merged.included[path.node.Span]
 	if !ok {
 		return site{}
 	}
 	return site{file: name, node: s.Tree(name), depth: path.depth}
 }
 
-// list visits the item on the path. If the list does not have its origin, other items may be merged onto it.
-func (s *search) list(at site) {
-	merged := s.view.raw.At(s.path[:at.depth+1])
-	hasOrigin := merged != nil && indexOf(at.node, merged.Span) >= 0
+// visitList visits the items of the list site at that may contribute to the item on the path: its origin or, if this
+// list does not have the origin, the items that may be merged onto it. It follows included lists.
+func (s *siteSearch) visitList(at site) {
+	merged := s.merged.raw.At(s.path[:at.depth+1])
+	hasOrigin := merged != nil && indexBySpan(at.node, merged.Span) >= 0
 	for _, item := range at.items() {
 		if item.node.Get(directives.KeyInclude) != nil {
 			if spliced := s.included(item.key(directives.KeyInclude)); spliced.node != nil &&
@@ -112,14 +114,14 @@ func (s *search) list(at site) {
 			}
 		}
 		item.depth++
-		if merged != nil && (item.node.Span == merged.Span || !hasOrigin && mayJoin(item.node, merged)) {
+		if merged != nil && (item.node.Span == merged.Span || !hasOrigin && mayMergeInto(item.node, merged)) {
 			s.visit(item)
 		}
 	}
 }
 
-// mayJoin reports whether an item of a source can be a part of a merged item.
-func mayJoin(item, merged *yamltree.Node) bool {
+// mayMergeInto reports whether an item of a source can be a part of a merged item.
+func mayMergeInto(item, merged *yamltree.Node) bool {
 	return item.Has(yamltree.HasDirective) || yamltree.Equal(item, merged) ||
 		slices.ContainsFunc(item.Entries, func(e yamltree.Entry) bool {
 			n := merged.Get(e.Key.Name)
@@ -127,11 +129,12 @@ func mayJoin(item, merged *yamltree.Node) bool {
 		})
 }
 
-func indexOf(list *yamltree.Node, at source.Span) int {
+func indexBySpan(list *yamltree.Node, at source.Span) int {
 	return slices.IndexFunc(list.List(), func(n *yamltree.Node) bool { return n.Span == at })
 }
 
-// origin returns the site at which a merged value is written. Its node is nil if an edit has brought the value.
+// origin returns the site at which the merged value n is written. Its node is nil if n is in no source file, as when an
+// edit has added it.
 func (d *Draft) origin(n *yamltree.Node) site {
 	if n == nil || n.Span.IsZero() || d.files[n.Span.File.Path] == nil {
 		return site{}

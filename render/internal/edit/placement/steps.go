@@ -11,46 +11,49 @@ import (
 	"tailor/render/internal/edit/spell"
 )
 
-// Trees are other trees for some files.
+// Trees maps file names to proposed trees, which take the place of those in the draft.
 type Trees = map[string]*yamltree.Node
 
-// Step is an edit that is proposed from outside.
+// Step is an edit that another package proposes; see [Draft.Apply].
 type Step struct {
 	Trees Trees
-	// Cells are those that it is made for. With Changes they may get any config; all others must keep theirs.
+	// Cells are the cells that the step is for. If Changes is set, their configs may change in any way; all other cells
+	// must keep theirs.
 	Cells   []*Cell
 	Changes bool
-	// Says is for the report, which else lists the changes. At is the value that it writes, or zero.
+	// Says is the text for the report. If it is empty, the report lists the changes that the step makes. At is the span
+	// of the value that the step writes, or zero.
 	Says string
 	At   source.Span
 }
 
-// Take makes a step unless it causes an error or changes a config that must stay, and reports whether it did.
-func (d *Draft) Take(s Step) bool {
-	e, g := edit{trees: s.Trees}, &group{cells: s.Cells, comment: s.Says}
+// Apply applies s, and reports whether it did. It refuses a step that adds an error, edits a file that is off limits,
+// or changes a config that must not change.
+func (d *Draft) Apply(s Step) bool {
+	e, g := edit{trees: s.Trees}, &group{cells: s.Cells, label: s.Says}
 	for _, name := range slices.Sorted(maps.Keys(s.Trees)) {
 		if s.Trees[name] != d.Tree(name) {
-			g.marks = append(g.marks, mark{file: name, at: s.At})
+			g.records = append(g.records, editRecord{file: name, at: s.At})
 		}
 	}
 	if s.Changes {
 		e.unconstrained = s.Cells
 	}
-	outcomes := d.outcomes(g, e, false)
+	outcomes := d.simulateAll(g, e, false)
 	if outcomes == nil {
 		return false
 	}
 	if first := s.Cells[0]; s.Says != "" {
 		d.done = append(d.done, g)
 	} else if s.Changes {
-		for _, ch := range missing(first.changes, outcomes[first].changes) {
-			d.done = append(d.done, &group{first: ch, cells: s.Cells, marks: g.marks})
+		for _, ch := range subtractChanges(first.changes, outcomes[first].changes) {
+			d.done = append(d.done, &group{first: ch, cells: s.Cells, records: g.records})
 		}
 	}
 	d.accept(g, e, outcomes)
 	for _, c := range e.unconstrained {
-		c.marks = append(c.marks, g.marks...)
-		for _, name := range c.view.included {
+		c.records = append(c.records, g.records...)
+		for _, name := range c.merged.included {
 			if !slices.Contains(d.users[name], c) {
 				d.users[name] = append(d.users[name], c)
 			}
@@ -59,8 +62,8 @@ func (d *Draft) Take(s Step) bool {
 	return true
 }
 
-// Confined calls do. Meanwhile, edits may change only the files that no older cell uses.
-func (d *Draft) Confined(isNew func(*Cell) bool, do func()) {
+// ConfineToNewCells calls do. During that call, edits may change only files whose users are all new cells.
+func (d *Draft) ConfineToNewCells(isNew func(*Cell) bool, do func()) {
 	d.isNew = isNew
 	do()
 	d.isNew = nil
@@ -69,13 +72,14 @@ func (d *Draft) Confined(isNew func(*Cell) bool, do func()) {
 // isOffLimits reports whether an edit must leave a file alone.
 func (d *Draft) isOffLimits(name string) bool {
 	isOld := func(c *Cell) bool { return !d.isNew(c) }
-	return d.spared(name) || d.isNew != nil && slices.ContainsFunc(d.users[name], isOld)
+	return d.isReadOnly(name) || d.isNew != nil && slices.ContainsFunc(d.users[name], isOld)
 }
 
 // Original returns the data that a file had before the edits, or nil.
 func (d *Draft) Original(name string) *yamltree.Node { return d.file(name, false).doc.Root }
 
-// Merge returns what some layers give a cell, with other trees for some files. Its names are not filled in.
+// Merge returns the config of c merged from the given layers only, with trees in place of the draft's. Its names are
+// not filled in.
 func (d *Draft) Merge(c *Cell, some []*Layer, trees Trees) *yamltree.Node {
 	return d.evaluate(c, some, trees).raw
 }
@@ -87,19 +91,21 @@ func (d *Draft) Filled(c *Cell, trees Trees) *yamltree.Node {
 
 // Current returns the config of a cell before and after its names are filled in, and its params.
 func (d *Draft) Current(c *Cell) (raw, config, params *yamltree.Node) {
-	v := d.viewOf(c)
+	v := d.mergedOf(c)
 	return v.raw, v.config, v.names.Params
 }
 
-// Written returns the wanted config as a source must write it, with the names in the values that stay.
-func (d *Draft) Written(c *Cell) *yamltree.Node {
-	return spell.KeepingNames(d.viewOf(c).raw, c.view.config, c.Want)
+// GoalAsSource returns the goal config of c as a source must write it: unchanged values keep their `${NAME}`s, and the
+// others are escaped.
+func (d *Draft) GoalAsSource(c *Cell) *yamltree.Node {
+	return spell.KeepingNames(d.mergedOf(c).raw, c.merged.config, c.Want)
 }
 
 // Included returns the data of the file that a directive names, once a cell has read it.
 func (d *Draft) Included(name string) *yamltree.Node { return cmp.Or(d.files[name], &file{}).root }
 
-// Comments returns the comments that a file had, and the maps of those that it will get and lose.
+// Comments returns the original comments of a file, and those that [Draft.Write] will add and delete. The caller may
+// modify added and dropped.
 func (d *Draft) Comments(name string) (had, added, dropped yamledit.Comments) {
 	f := d.file(name, false)
 	return f.comments(), f.added, f.dropped

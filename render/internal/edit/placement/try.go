@@ -9,37 +9,38 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// edit is a proposal: other trees for some files.
+// edit is a proposed change of the sources: new trees for some files.
 type edit struct {
 	trees         map[string]*yamltree.Node
 	at            source.Span // of the value that it writes, or zero
-	main          string      // of several files, the one that has the value
+	main          string      // if it changes several files, the one that has the value
 	unconstrained []*Cell     // the cells whose configs this edit may change in any way
-	isRun         bool        // it writes the value of each change that it makes
+	isRun         bool        // it adds or removes a run of items; see [Draft.placeRuns]
 }
 
-// mark is where an edit was made, and for which value of a wanted config.
-type mark struct {
+// editRecord says where an edit was made: the file, the span of the written value, and the node of the goal config that
+// it provides.
+type editRecord struct {
 	file string
 	at   source.Span
-	of   *yamltree.Node
+	goal *yamltree.Node
 }
 
 // outcome is what an edit does to a cell.
 type outcome struct {
-	view    *view
+	merged  *mergedCell
 	changes []*change // that are left
 	closer  bool      // there are fewer, or the one of the group is made
 }
 
-// try makes the first edit that brings the cell of a change closer to its goal, and harms no cell. With whole, it must
-// serve all cells of the group that need the change.
-func (d *Draft) try(g *group, ch *change, whole bool, edits []edit) bool {
+// try applies the first of edits that brings the cell of ch closer to its goal and harms no other cell, and reports
+// whether there was one. With serveAll, the edit must make the change in all pending cells of g.
+func (d *Draft) try(g *group, ch *change, serveAll bool, edits []edit) bool {
 	for _, e := range edits {
-		if o, ok := d.outcome(ch.cell, ch, e); !ok || !o.closer {
+		if o, ok := d.simulate(ch.cell, ch, e); !ok || !o.closer {
 			continue
 		}
-		if outcomes := d.outcomes(g, e, whole); outcomes != nil {
+		if outcomes := d.simulateAll(g, e, serveAll); outcomes != nil {
 			d.accept(g, e, outcomes)
 			return true
 		}
@@ -47,25 +48,26 @@ func (d *Draft) try(g *group, ch *change, whole bool, edits []edit) bool {
 	return false
 }
 
-// outcomes returns what an edit does to the cells that use its files, or nil if that is not acceptable.
-func (d *Draft) outcomes(g *group, e edit, whole bool) map[*Cell]outcome {
+// simulateAll returns the outcome of e for each cell that uses one of its files. It returns nil if e changes a file
+// that is off limits, harms a cell or, with serveAll, misses a pending cell of g.
+func (d *Draft) simulateAll(g *group, e edit, serveAll bool) map[*Cell]outcome {
 	if slices.ContainsFunc(slices.Collect(maps.Keys(e.trees)), d.isOffLimits) {
 		return nil
 	}
 	out := map[*Cell]outcome{}
 	served := 0
-	for _, inGroup := range []bool{false, true} { // most edits fail at the first cell that must stay
+	for _, inGroup := range []bool{false, true} { // most edits fail at the first cell that must not change
 		for name := range e.trees {
 			users, f := d.users[name], d.files[name]
 			for range users {
-				c := users[f.next%len(users)]
-				f.next++
-				if (g.open[c] != nil) != inGroup || out[c].view != nil {
+				c := users[f.nextUser%len(users)]
+				f.nextUser++
+				if (g.pending[c] != nil) != inGroup || out[c].merged != nil {
 					continue
 				}
-				o, ok := d.outcome(c, g.open[c], e)
+				o, ok := d.simulate(c, g.pending[c], e)
 				if !ok {
-					f.next--
+					f.nextUser--
 					return nil
 				}
 				if out[c] = o; inGroup && o.closer {
@@ -74,38 +76,39 @@ func (d *Draft) outcomes(g *group, e edit, whole bool) map[*Cell]outcome {
 			}
 		}
 	}
-	if whole && served < len(g.open) {
+	if serveAll && served < len(g.pending) {
 		return nil
 	}
 	return out
 }
 
-// outcome merges a cell with an edit. ok is false if that does something that is not wanted. ch may be nil.
-func (d *Draft) outcome(c *Cell, ch *change, e edit) (_ outcome, ok bool) {
-	old, v := d.viewOf(c), d.evaluate(c, c.Layers, e.trees)
+// simulate merges c with e applied. ok is false if e adds a fault, changes the setup of c, or changes its config
+// without bringing it closer to the goal. ch is the change that e is meant to make in c, or nil.
+func (d *Draft) simulate(c *Cell, ch *change, e edit) (_ outcome, ok bool) {
+	old, v := d.mergedOf(c), d.evaluate(c, c.Layers, e.trees)
 	switch {
 	case v.faults > old.faults || !slices.EqualFunc(v.setup[:], old.setup[:], identical):
 		return outcome{}, false
 	case slices.Contains(e.unconstrained, c) || c.Deferred:
-		return outcome{view: v, changes: c.compare(v.config)}, true
+		return outcome{merged: v, changes: c.compare(v.config)}, true
 	case identical(v.config, old.config):
-		return outcome{view: v, changes: c.changes}, true
+		return outcome{merged: v, changes: c.changes}, true
 	case len(c.changes) == 0:
-		return outcome{view: v}, yamltree.Equal(v.config, old.config)
+		return outcome{merged: v}, yamltree.Equal(v.config, old.config)
 	}
 	left := c.compare(v.config)
-	if ch != nil && ch.gives(v.config) {
+	if ch != nil && ch.isOnlyChangeIn(v.config) {
 		return outcome{v, left, true}, true
 	}
-	closer := len(left) < len(c.changes) && len(missing(left, c.changes)) == 0
+	closer := len(left) < len(c.changes) && len(subtractChanges(left, c.changes)) == 0
 	return outcome{v, left, closer}, closer || yamltree.Equal(v.config, old.config)
 }
 
-// missing returns the changes that are not among some others.
-func missing(changes, among []*change) []*change {
+// subtractChanges returns changes without those in others. Equal changes cancel out one for one.
+func subtractChanges(changes, others []*change) []*change {
 	id := func(ch *change) string { return ch.key + items.DataKey(ch.old) }
 	count := map[string]int{}
-	for _, ch := range among {
+	for _, ch := range others {
 		count[id(ch)]++
 	}
 	return slices.DeleteFunc(slices.Clone(changes), func(ch *change) bool {
@@ -114,6 +117,7 @@ func missing(changes, among []*change) []*change {
 	})
 }
 
+// accept applies e to the draft, records where it made each change, and updates the cells from outcomes.
 func (d *Draft) accept(g *group, e edit, outcomes map[*Cell]outcome) {
 	names := slices.Sorted(maps.Keys(e.trees))
 	if i := slices.Index(names, e.main); i > 0 {
@@ -122,31 +126,31 @@ func (d *Draft) accept(g *group, e edit, outcomes map[*Cell]outcome) {
 	for _, name := range names {
 		d.files[name].root = e.trees[name]
 		for _, c := range d.users[name] {
-			for _, ch := range c.made(g.open[c], outcomes[c]) {
-				m := mark{name, e.at, ch.now}
-				if e.isRun && ch.now != nil {
-					m.at = ch.value().Span
+			for _, ch := range c.changesMadeBy(g.pending[c], outcomes[c]) {
+				m := editRecord{name, e.at, ch.goal}
+				if e.isRun && ch.goal != nil {
+					m.at = ch.sourceValue().Span
 				}
-				if c.marks = append(c.marks, m); d.byKey[ch.key] != nil {
-					d.byKey[ch.key].marks = append(d.byKey[ch.key].marks, m)
+				if c.records = append(c.records, m); d.byKey[ch.key] != nil {
+					d.byKey[ch.key].records = append(d.byKey[ch.key].records, m)
 				}
 			}
 		}
 	}
 	for c, o := range outcomes {
-		if c.view, c.changes = o.view, o.changes; o.closer {
-			delete(g.open, c)
+		if c.merged, c.changes = o.merged, o.changes; o.closer {
+			delete(g.pending, c)
 		}
 	}
 }
 
-// made returns the changes that an outcome makes. ch is the one that was tried, or nil.
-func (c *Cell) made(ch *change, o outcome) []*change {
+// changesMadeBy returns the changes of c that are done in outcome o. ch is the one that was tried, or nil.
+func (c *Cell) changesMadeBy(ch *change, o outcome) []*change {
 	switch {
 	case !o.closer:
 		return nil
-	case ch != nil && len(missing(o.changes, c.changes)) > 0: // the other items of its list pair differently now
+	case ch != nil && len(subtractChanges(o.changes, c.changes)) > 0: // the other items of its list pair differently now
 		return []*change{ch}
 	}
-	return missing(c.changes, o.changes)
+	return subtractChanges(c.changes, o.changes)
 }

@@ -12,7 +12,7 @@ import (
 	"tailor/render/bundle"
 )
 
-// checkCells compares each cell with what it was.
+// checkCells compares each cell before and after the edit, and refuses differences that the intent does not allow.
 func (p *proof) checkCells() error {
 	continued := map[string]bool{} // slugs of before
 	for i := range p.after.Configs {
@@ -25,7 +25,7 @@ func (p *proof) checkCells() error {
 		switch was := p.before.bySlug[goal.Was]; {
 		case was == nil && !isMeant && !p.Kind.addsCells():
 			p.refuseCell(p.after, now, "add")
-		case !goal.fits(was, now):
+		case !goal.isMet(was, now):
 			p.refuseCell(p.after, now, "change")
 		case was == nil:
 			p.checkNewInputs(now)
@@ -33,11 +33,11 @@ func (p *proof) checkCells() error {
 		case p.before.skipped[was.Cell] != p.after.skipped[now.Cell]:
 			p.refuseCell(p.after, now, "change the `skip` of")
 		case was.Digest != now.Digest:
-			p.checkNamed(was, now)
+			p.checkNamedFiles(was, now)
 			p.checkMoved(goal, was, now)
 			p.checkParents(goal, was, now)
 			p.checkInputs(goal, was, now)
-			p.noteBase(was.Cell.ResolvedBase().Path, now)
+			p.noteUnmovedBase(was.Cell.ResolvedBase().Path, now)
 		}
 	}
 	for i := range p.before.Configs {
@@ -47,8 +47,8 @@ func (p *proof) checkCells() error {
 	}
 	p.checkStaleConfigs()
 	p.checkExportDir()
-	for _, name := range slices.Sorted(maps.Keys(p.reached)) {
-		p.note("through %s this also changes %s", name, strings.Join(slices.Compact(p.reached[name]), ", "))
+	for _, name := range slices.Sorted(maps.Keys(p.affected)) {
+		p.note("through %s this also changes %s", name, strings.Join(slices.Compact(p.affected[name]), ", "))
 	}
 	return p.refused()
 }
@@ -60,8 +60,9 @@ func (p *proof) noteSkipped(goal Goal, c *bundle.Config) {
 	}
 }
 
-// fits reports whether a cell has the wanted data, and is built as before. was is nil for a new cell.
-func (g Goal) fits(was, now *bundle.Config) bool {
+// isMet reports whether the cell now has the wanted data and, apart from what g allows, the same file name, image name
+// and build settings as was. was is nil for a new cell.
+func (g Goal) isMet(was, now *bundle.Config) bool {
 	switch {
 	case g.Config != nil && !yamltree.Equal(g.Config, now.Config):
 		return false
@@ -71,10 +72,11 @@ func (g Goal) fits(was, now *bundle.Config) bool {
 	return (was.Output.File == now.Output.File || g.isRenamed() &&
 		g.Renames("file", was.Output.File, now.Output.File)) &&
 		g.keepsImageName(was.Output, now.Output) &&
-		(g.Config != nil || g.keeps("", was.Config, now.Config)) &&
-		g.keeps("base", was.Base, now.Base) && (g.NewFormat || g.keeps("outputs", was.Options(), now.Options())) &&
-		g.keeps("rpmSources", was.RPMSources, now.RPMSources) &&
-		g.keeps("extraDependencies", was.ExtraDependencies, now.ExtraDependencies)
+		(g.Config != nil || g.isUnchanged("", was.Config, now.Config)) &&
+		g.isUnchanged("base", was.Base, now.Base) &&
+		(g.NewFormat || g.isUnchanged("outputs", was.Options(), now.Options())) &&
+		g.isUnchanged("rpmSources", was.RPMSources, now.RPMSources) &&
+		g.isUnchanged("extraDependencies", was.ExtraDependencies, now.ExtraDependencies)
 }
 
 // keepsImageName reports whether the built image has the name that it had, but for renamed texts. A name may follow the
@@ -89,21 +91,25 @@ func (g Goal) keepsImageName(was, now render.Output) bool {
 	return was.Slug != now.Slug
 }
 
-// keeps reports whether two values at a path are equal, but for renamed texts.
-func (g Goal) keeps(at string, was, now *yamltree.Node) bool {
+// isUnchanged reports whether the values was and now, at the path at, are equal apart from renamed texts.
+func (g Goal) isUnchanged(at string, was, now *yamltree.Node) bool {
 	switch {
 	case !g.isRenamed() || was == nil || now == nil || was.Kind != now.Kind:
 		return yamltree.Equal(was, now)
 	case was.Kind == yamltree.Scalar:
 		return was.Type == now.Type && g.Renames(at, was.Value, now.Value)
 	}
-	return slices.EqualFunc(was.Items, now.Items, func(a, b *yamltree.Node) bool { return g.keeps(at+"[*]", a, b) }) &&
+	return slices.EqualFunc(was.Items, now.Items, func(a, b *yamltree.Node) bool {
+		return g.isUnchanged(at+"[*]", a, b)
+	}) &&
 		slices.EqualFunc(was.Entries, now.Entries, func(a, b yamltree.Entry) bool {
-			return a.Key.Name == b.Key.Name && g.keeps(yamltree.Step{Key: a.Key.Name, Index: -1}.Below(at), a.Value, b.Value)
+			return a.Key.Name == b.Key.Name &&
+				g.isUnchanged(yamltree.Step{Key: a.Key.Name, Index: -1}.Below(at), a.Value, b.Value)
 		})
 }
 
-// refuseCell refuses to add, change or remove a cell of a snapshot.
+// refuseCell records a refusal because the edit would also affect the cell c of s. verb says how, such as "add" or
+// "remove".
 func (p *proof) refuseCell(s *snapshot, c *bundle.Config, verb string) {
 	message := "the new sources would also " + verb + " `" + c.Output.Slug + "`"
 	for _, o := range c.Cell.Outputs {
@@ -119,9 +125,9 @@ func (p *proof) refuseCell(s *snapshot, c *bundle.Config, verb string) {
 	}
 	var files []string
 	for _, name := range append(sources, s.w.Marker()) {
-		if change, ok := p.changes[s.resolved(name)]; ok {
+		if change, ok := p.changes[s.resolvePath(name)]; ok {
 			files = append(files, change.Path)
 		}
 	}
-	p.refuse(unproved(message, byHand), files...)
+	p.refuse(unproved(message, helpEditByHand), files...)
 }

@@ -14,16 +14,17 @@ import (
 	"tailor/render"
 )
 
-// deleteUnused deletes the unused files that can go, and says why the others stay.
+// deleteUnused deletes the files in Intent.Unused that nothing needs after the edit, and notes why it keeps the other
+// ones that are no longer included.
 func (p *proof) deleteUnused(ctx context.Context) (err error) {
-	isLoaded := p.after.loaded()
+	isLoaded := p.after.loadedFiles()
 	unused := slices.DeleteFunc(slices.Sorted(maps.Keys(p.Unused)), func(name string) bool {
-		return !p.after.has(name) || isLoaded[render.WithoutLinks(p.set.Absolute(name))]
+		return !p.after.fileExists(name) || isLoaded[render.WithoutLinks(p.set.Absolute(name))]
 	})
 	if len(unused) == 0 {
 		return nil
 	}
-	kept, readers, ignored, deletes := p.after.comments(), p.readers(), p.onlyCopies(ctx, unused), false
+	kept, readers, ignored, deletes := p.after.commentSet(), p.remainingInputs(), p.unrecoverableFiles(ctx, unused), false
 	for _, name := range unused {
 		switch why := p.reasonToKeep(name, readers, kept, ignored); {
 		case why != "":
@@ -38,12 +39,13 @@ func (p *proof) deleteUnused(ctx context.Context) (err error) {
 		}
 	}
 	if deletes {
-		p.after, err = take(ctx, p.set, nil)
+		p.after, err = takeSnapshot(ctx, p.set, nil)
 	}
 	return err
 }
 
-// reasonToKeep returns why a file that nothing includes stays, or "".
+// reasonToKeep returns why the file name must be kept although nothing includes it, or "". readers has the files that
+// are inputs of an image, kept the comments that remain in the sources, and ignored the files that git ignores.
 func (p *proof) reasonToKeep(name string, readers, kept, ignored map[string]bool) string {
 	text, _ := p.set.Read(name) // the workspace has read it
 	switch own, unseen := p.set.Absolute(name), p.unseenReader(name); {
@@ -63,8 +65,9 @@ func (p *proof) reasonToKeep(name string, readers, kept, ignored map[string]bool
 	return ""
 }
 
-// onlyCopies returns those files that git ignores and that do not move. It has none if git ignores the whole workspace.
-func (p *proof) onlyCopies(ctx context.Context, names []string) map[string]bool {
+// unrecoverableFiles returns those of names that git ignores and that the edit does not copy or move, so that deleting
+// them would lose their content. It returns nil if git ignores the whole workspace.
+func (p *proof) unrecoverableFiles(ctx context.Context, names []string) map[string]bool {
 	marker := p.set.Place().Marker
 	ignored := revision.IgnoredAmong(ctx, p.set.Place().Dir, append(slices.Clip(names), marker))
 	if ignored[marker] {
@@ -76,16 +79,17 @@ func (p *proof) onlyCopies(ctx context.Context, names []string) map[string]bool 
 	return ignored
 }
 
-// readers returns the files that are inputs afterwards. A pattern of `assets:` or of a script passes over a file while
-// that is included, so one that only now matches it in an unchanged cell does not count.
-func (p *proof) readers() map[string]bool {
+// remainingInputs returns the resolved paths of the files that images read after the edit. A pattern in `assets:` or in
+// a script skips a file while it is included, so a file is left out if it only starts to match such a pattern in an
+// unchanged cell.
+func (p *proof) remainingInputs() map[string]bool {
 	isRead, wasRead := p.after.inputs(), p.before.inputs()
 	for slug, now := range p.after.bySlug {
 		if _, isMeant := p.Goals[slug]; isMeant || p.before.bySlug[slug] == nil {
 			continue
 		}
 		for _, c := range now.ChangedInputs(p.before.bySlug[slug]) {
-			if _, target := p.input(c); !wasRead[target] && len(now.BaseConfigs()) == 0 {
+			if _, target := p.inputPaths(c); !wasRead[target] && len(now.BaseConfigs()) == 0 {
 				delete(isRead, target)
 			}
 		}
@@ -95,7 +99,7 @@ func (p *proof) readers() map[string]bool {
 
 // noteLostComments prints the comments that no source has afterwards, such as those in the fragment of a removed value.
 func (p *proof) noteLostComments() {
-	kept := p.after.comments()
+	kept := p.after.commentSet()
 	for _, c := range p.set.Changes() {
 		if lost := p.lostComments(c.Path, c.Before, kept); len(lost) > 0 {
 			p.note("these comments leave %s:", p.set.Shown(c.Path))
@@ -116,23 +120,23 @@ func (p *proof) lostComments(name string, text []byte, kept map[string]bool) []s
 		return nil
 	}
 	doc, _ := yamledit.Open(name, text)
-	return slices.DeleteFunc(doc.Notes(), func(line string) bool { return kept[wording(line)] })
+	return slices.DeleteFunc(doc.Notes(), func(line string) bool { return kept[commentKey(line)] })
 }
 
-// comments returns the wording of all that may be a comment in the sources.
-func (s *snapshot) comments() map[string]bool {
+// commentSet returns everything in the sources that may be a comment, normalized by [commentKey].
+func (s *snapshot) commentSet() map[string]bool {
 	all := map[string]bool{}
 	files, _, _ := s.w.Inputs()
 	for _, name := range files {
 		for line := range yamledit.PossibleComments(s.w.File(name).Text) {
-			all[wording(line)] = true
+			all[commentKey(line)] = true
 		}
 	}
 	return all
 }
 
-// wording returns a comment without each `${name}`, which a renamed axis changes.
-func wording(comment string) string {
+// commentKey returns a comment without each `${name}`, which a renamed axis changes.
+func commentKey(comment string) string {
 	for _, name := range template.Names(comment) {
 		comment = template.Replace(comment, name, "")
 	}

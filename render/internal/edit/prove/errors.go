@@ -11,10 +11,10 @@ import (
 	"tailor/render"
 )
 
-// Unwritten is the note for an error that only the pending sources have.
-const Unwritten = "the sources would have this error afterwards, so nothing was written"
+// UnwrittenNote is the note for an error that only the pending sources have.
+const UnwrittenNote = "the sources would have this error afterwards, so nothing was written"
 
-// checkErrors returns the errors of the sources and the configs that the edit has caused, and mentions the others.
+// checkErrors returns the render errors that the edit has caused, and adds notes about the other ones.
 func (p *proof) checkErrors() error {
 	faulty := map[string]bool{} // the cells with errors before
 	for _, d := range p.before.renderErrors {
@@ -22,29 +22,30 @@ func (p *proof) checkErrors() error {
 			faulty[name] = true
 		}
 	}
-	wasSound := func(name string) bool {
+	wasErrorFree := func(name string) bool {
 		switch {
 		case p.Kind.addsCells():
 			return p.before.bySlug[name] != nil && !faulty[name]
-		case p.after.bySlug[name] == nil: // it has no slug to look for; checkCells finds a sound cell that is gone
+		case p.after.bySlug[name] == nil: // it has no slug to look up; checkCells reports a valid cell that has disappeared
 			return len(faulty) == 0
 		}
 		return !faulty[cmp.Or(p.Goals[name].Was, name)]
 	}
-	return p.sortErrors(p.before.renderErrors, p.after.renderErrors, func(d diag.Diagnostic, isNew bool) bool {
+	return p.triageErrors(p.before.renderErrors, p.after.renderErrors, func(d diag.Diagnostic, isNew bool) bool {
 		if d.Cells != nil {
-			return slices.ContainsFunc(d.Cells, wasSound)
+			return slices.ContainsFunc(d.Cells, wasErrorFree)
 		}
 		isLasting := d.Code == render.CodeParamShadowsAxis || isAmong(d, p.after.openErrors) // no new fragment fixes it
-		return isNew && (!p.Kind.addsCells() || isLasting && p.before.exists())
+		return isNew && (!p.Kind.addsCells() || isLasting && p.before.hasWorkspace())
 	})
 }
 
-// checkFileErrors is checkErrors for the files that configs name. checkCells has shown that no cell lost one, so a file
-// that a cell lacks is one that the user has yet to make. Only a rename must not break a valid workspace in that way.
+// checkFileErrors is like checkErrors, for errors about the files that configs refer to. checkCells has shown that no
+// cell lost a file, so a missing file is one that the user has yet to create, and is only noted. The exception is a
+// rename, which must not break a valid workspace.
 func (p *proof) checkFileErrors() error {
 	mustStayValid := p.Kind == Rename && len(p.before.fileErrors)+len(p.before.renderErrors) == 0
-	return p.sortErrors(p.before.fileErrors, p.after.fileErrors, func(d diag.Diagnostic, isNew bool) bool {
+	return p.triageErrors(p.before.fileErrors, p.after.fileErrors, func(d diag.Diagnostic, isNew bool) bool {
 		return isNew && d.Cells == nil && !p.Kind.addsCells() || mustStayValid
 	})
 }
@@ -59,26 +60,27 @@ func (p *proof) noteWarnings() {
 		return isAmong(d, p.before.warnings)
 	})
 	for _, d := range fresh[:min(most, len(fresh))] {
-		p.note("new warning: %s", brief(d))
+		p.note("new warning: %s", oneLine(d))
 	}
 	if len(fresh) > most {
 		p.note("`tailor validate` shows %s", diag.Count(len(fresh)-most, "more warning"))
 	}
 }
 
-// sortErrors joins the errors that the edit has caused, and notes the first few of the others.
-func (p *proof) sortErrors(before, after []diag.Diagnostic, isCaused func(d diag.Diagnostic, isNew bool) bool) error {
+// triageErrors returns, joined, the errors in after for which isCaused is true, and notes the first few of the others.
+// isNew says that the error is not in before.
+func (p *proof) triageErrors(before, after []diag.Diagnostic, isCaused func(d diag.Diagnostic, isNew bool) bool) error {
 	const most = 3
 	var caused []error
 	var fresh, old []string
 	for _, d := range after {
 		switch isNew := !isAmong(d, before); {
 		case isCaused(d, isNew):
-			caused = append(caused, p.located(d))
+			caused = append(caused, p.atEditedConfig(d))
 		case isNew:
-			fresh = append(fresh, "left to fix: "+brief(d))
+			fresh = append(fresh, "left to fix: "+oneLine(d))
 		default:
-			old = append(old, "still to fix: "+brief(d))
+			old = append(old, "still to fix: "+oneLine(d))
 		}
 	}
 	lines := slices.Concat(fresh, old)
@@ -91,12 +93,14 @@ func (p *proof) sortErrors(before, after []diag.Diagnostic, isCaused func(d diag
 	return errors.Join(caused...)
 }
 
-// isAmong compares without places, which an edit moves.
+// isAmong reports whether others has a diagnostic with the code and message of d. It ignores locations, because an edit
+// shifts them.
 func isAmong(d diag.Diagnostic, others []diag.Diagnostic) bool {
 	return slices.ContainsFunc(others, func(o diag.Diagnostic) bool { return o.Code == d.Code && o.Message == d.Message })
 }
 
-func brief(d diag.Diagnostic) string {
+// oneLine formats d as "MESSAGE (CODE in WHERE)", where WHERE is its first cell or its file.
+func oneLine(d diag.Diagnostic) string {
 	where := ""
 	if d.Cells != nil {
 		where = " in " + diag.JoinFirst(1, d.Cells)
@@ -106,9 +110,10 @@ func brief(d diag.Diagnostic) string {
 	return d.Message + " (" + string(d.Code) + where + ")"
 }
 
-// located returns an error of the pending sources, with the edited config of one of its cells as the first place.
-func (p *proof) located(d diag.Diagnostic) error {
-	d.Notes = append(slices.Clip(d.Notes), Unwritten)
+// atEditedConfig returns d, an error in the pending sources, with a note that nothing was written. If the user edited
+// the config of one of d's cells, that config becomes the primary location.
+func (p *proof) atEditedConfig(d diag.Diagnostic) error {
+	d.Notes = append(slices.Clip(d.Notes), UnwrittenNote)
 	i := slices.IndexFunc(d.Cells, func(slug string) bool { return p.Goals[slug].Config != nil })
 	if i < 0 {
 		return &d

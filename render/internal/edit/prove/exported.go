@@ -15,15 +15,16 @@ import (
 	"tailor/render/bundle"
 )
 
-// checkExportDir looks at the configs as they lie side by side in `export.outputDir`. Image Customizer finds base
-// configs there that no bundle has, because a bundle follows paths from the directory of the image.
+// checkExportDir checks the configs as they are laid out in `export.outputDir`: no two may share a path, and none may
+// lose a base config. Image Customizer finds base configs there that no bundle has, because a bundle resolves paths
+// from the directory of the image.
 func (p *proof) checkExportDir() {
-	before, oldClash := p.before.exported()
-	after, clash := p.after.exported()
+	before, oldClash := p.before.exportedConfigs()
+	after, clash := p.after.exportedConfigs()
 	switch {
 	case clash == nil || oldClash != nil:
 	case p.Kind == Add:
-		p.note("left to fix: %s", brief(*clash))
+		p.note("left to fix: %s", oneLine(*clash))
 	default:
 		p.refuse(*clash)
 	}
@@ -34,9 +35,9 @@ func (p *proof) checkExportDir() {
 			switch shown := path.Join(p.after.w.Settings.ExportDir, path.Base(base)); {
 			case was == nil || base == name || baseConfig(c, was.Path) != nil:
 			case now == nil:
-				p.loseConfig(c, shown)
+				p.reportLostConfig(c, shown)
 			case was.Digest != now.Digest:
-				p.reach(c, shown)
+				p.markAffected(c, shown)
 			}
 			if now == nil {
 				return nil
@@ -46,9 +47,9 @@ func (p *proof) checkExportDir() {
 	}
 }
 
-// exported returns the configs in `export.outputDir` by their absolute paths, or none without that setting. clash is
-// the error about two images with one path there, or nil.
-func (s *snapshot) exported() (_ map[string]*bundle.Config, clash *diag.Diagnostic) {
+// exportedConfigs returns the configs in `export.outputDir` by their absolute paths, or none without that setting.
+// clash is the error about two images with one path there, or nil.
+func (s *snapshot) exportedConfigs() (_ map[string]*bundle.Config, clash *diag.Diagnostic) {
 	if s.w.Settings.ExportDir == "" {
 		return nil, nil
 	}
@@ -68,12 +69,13 @@ func (s *snapshot) exported() (_ map[string]*bundle.Config, clash *diag.Diagnost
 	return all, clash
 }
 
-// loseConfig handles a cell that reads a config which no cell makes any more.
-func (p *proof) loseConfig(c *bundle.Config, name string) {
+// reportLostConfig handles a cell c that reads the config name, which no cell renders after the edit. That is a note
+// for an Add or an Import, and otherwise a refusal.
+func (p *proof) reportLostConfig(c *bundle.Config, name string) {
 	if p.Kind.addsCells() {
 		p.note("left to fix: %s reads %s, which no cell makes now", c.Output.Slug, p.set.Shown(name))
 	} else {
-		p.refuseLoss(c, name)
+		p.refuseLostFile(c, name)
 	}
 }
 
@@ -87,21 +89,21 @@ func (p *proof) checkStaleConfigs() {
 	for _, c := range p.after.Configs {
 		delete(stale, filepath.Join(p.after.Dir, c.Path))
 	}
-	isStale := func(a *bundle.Asset) bool { return len(stale) > 0 && stale[p.after.target(a.Path)] }
+	isStale := func(a *bundle.Asset) bool { return len(stale) > 0 && stale[p.after.resolveBundlePath(a.Path)] }
 	var filter bundle.InputFilter
 	for i := range p.after.Configs {
 		c := &p.after.Configs[i]
 		if !filter.Has(c, isStale) {
 			continue
 		}
-		named := p.named(c)
+		named := p.allNamedPaths(c)
 		for a := range c.Inputs() {
 			switch name := p.after.fromRoot(a.Path); {
 			case !isStale(a):
 			case slices.Contains(named, name):
-				p.loseConfig(c, name)
+				p.reportLostConfig(c, name)
 			default: // a pattern matches it
-				p.reach(c, name)
+				p.markAffected(c, name)
 			}
 		}
 	}

@@ -54,13 +54,13 @@ var inputRules = []struct {
 
 // checkInputs applies [inputRules] to each input of a cell that differs.
 func (p *proof) checkInputs(goal Goal, was, now *bundle.Config) {
-	changes := slices.DeleteFunc(now.ChangedInputs(was), p.isLeftToBuild)
+	changes := slices.DeleteFunc(now.ChangedInputs(was), p.isGeneratedInput)
 	hasNewBase := slices.ContainsFunc(changes, p.isBaseCell)
 	for _, c := range changes {
-		name, target := p.input(c)
+		name, target := p.inputPaths(c)
 		d := inputDiff{
 			InputChange: c, name: name, was: was, now: now, isBaseCell: p.isBaseCell(c), isLost: c.New == nil,
-			isIntended: goal.follows(c, changes), inRename: goal.isRenamed(), hasNewBase: hasNewBase,
+			isIntended: goal.expectsInputChange(c, changes), inRename: goal.isRenamed(), hasNewBase: hasNewBase,
 		}
 		d.write, d.isWritten = p.changes[target]
 		for _, rule := range inputRules {
@@ -76,29 +76,32 @@ func (p *proof) checkInputs(goal Goal, was, now *bundle.Config) {
 }
 
 func (p *proof) checkWrittenInput(d inputDiff) {
-	p.reachByWrite(d.now, d.write, d.isLost && slices.Contains(d.was.Named, d.Old.Path))
+	p.checkWriteToInput(d.now, d.write, d.isLost && slices.Contains(d.was.Named, d.Old.Path))
 }
 
 func (p *proof) refuseUnmovedInput(d inputDiff) { p.refuseUnmoved(d.now, d.name, "") }
-func (p *proof) refuseLostInput(d inputDiff)    { p.refuseLoss(d.now, d.name) }
-func (p *proof) noteInput(d inputDiff)          { p.reachUnmeant(d.now, d.name) }
+func (p *proof) refuseLostInput(d inputDiff)    { p.refuseLostFile(d.now, d.name) }
+func (p *proof) noteInput(d inputDiff)          { p.markIfUnintended(d.now, d.name) }
 
-// isLeftToBuild reports whether an input is generated, and the edit does not write it.
-func (p *proof) isLeftToBuild(c bundle.InputChange) bool {
-	_, target := p.input(c)
+// isGeneratedInput reports whether the input c is a generated file or a base image, and the edit does not write it.
+func (p *proof) isGeneratedInput(c bundle.InputChange) bool {
+	_, target := p.inputPaths(c)
 	_, isWritten := p.changes[target]
 	return cmp.Or(c.New, c.Old).Optional && !isWritten
 }
 
+// isBaseCell reports whether the input c is a base config that another cell renders after the edit or, for an Add or an
+// Import, before it.
 func (p *proof) isBaseCell(c bundle.InputChange) bool {
 	return c.New != nil && c.New.Config != nil || p.Kind.addsCells() && c.Old != nil && c.Old.Config != nil
 }
 
-// checkBaseCell handles a base config that a cell makes. It must not take the place of a file with other data.
+// checkBaseCell handles a base config that another cell renders. Except in an Import, it must not replace a plain file
+// that has other data.
 func (p *proof) checkBaseCell(c inputDiff) {
 	switch name, was, now := c.name, c.was, c.now; {
 	case c.Old == nil || c.New == nil:
-		p.reachUnmeant(now, name)
+		p.markIfUnintended(now, name)
 	case c.Old.Config == nil && p.Kind != Import &&
 		!yamltree.Equal(baseConfig(was, c.Old.Path), baseConfig(now, c.New.Path)):
 		p.refuse(diag.New(CodeUnproved, source.NewPath(name).Whole(), "`"+c.New.Config.Output.Slug+
@@ -106,7 +109,7 @@ func (p *proof) checkBaseCell(c inputDiff) {
 			"choose another name, or make a cell of that file with `"+shell.Join([]string{"tailor", "absorb",
 				p.set.Shown(name)})+"`"))
 	default:
-		p.reach(now, name)
+		p.markAffected(now, name)
 	}
 }
 
@@ -120,7 +123,8 @@ func baseConfig(c *bundle.Config, name string) *yamltree.Node {
 	return nil
 }
 
-// checkParents holds that a cell is made from the same cells, unless its config was edited.
+// checkParents checks that a cell keeps its parents, unless its config was edited. It also records the parents whose
+// digest changes.
 func (p *proof) checkParents(goal Goal, was, now *bundle.Config) {
 	for _, old := range was.Parents {
 		slug := old.Output.Slug
@@ -130,7 +134,7 @@ func (p *proof) checkParents(goal Goal, was, now *bundle.Config) {
 		switch {
 		case i >= 0 && now.Parents[i].Digest != old.Digest:
 			through := "the image of " + now.Parents[i].Output.Slug
-			p.reached[through] = append(p.reached[through], now.Output.Slug)
+			p.affected[through] = append(p.affected[through], now.Output.Slug)
 		case i >= 0 || goal.Config != nil:
 		case p.Kind.addsCells() || p.Goals[slug].Config != nil:
 			p.note("left to fix: %s is no longer made from %s", now.Output.Slug, slug)
@@ -141,8 +145,9 @@ func (p *proof) checkParents(goal Goal, was, now *bundle.Config) {
 	}
 }
 
-// follows reports whether an input comes or goes because the cell is meant to name other files.
-func (g Goal) follows(c bundle.InputChange, all []bundle.InputChange) bool {
+// expectsInputChange reports whether g explains the change c: an edited config stops referring to the input, or a
+// rename moves it. all has every changed input of the cell.
+func (g Goal) expectsInputChange(c bundle.InputChange, all []bundle.InputChange) bool {
 	isMove := func(from, to bundle.InputChange) bool {
 		return from.New == nil && to.Old == nil && g.Renames("", from.Old.Path, to.New.Path)
 	}
@@ -152,43 +157,46 @@ func (g Goal) follows(c bundle.InputChange, all []bundle.InputChange) bool {
 	return slices.ContainsFunc(all, func(o bundle.InputChange) bool { return isMove(c, o) || isMove(o, c) })
 }
 
-// checkNewInputs holds that a new cell gets the files that it names as the user saw them.
+// checkNewInputs checks that the edit does not rewrite an existing file that a new cell reads, so that the cell gets
+// the file as the user saw it.
 func (p *proof) checkNewInputs(now *bundle.Config) {
 	for a := range now.Inputs() {
-		if written := p.changes[p.after.target(a.Path)]; written.Before != nil {
-			p.reachByWrite(now, written, false)
+		if written := p.changes[p.after.resolveBundlePath(a.Path)]; written.Before != nil {
+			p.checkWriteToInput(now, written, false)
 		}
 	}
 }
 
-// input returns the path of an input in the workspace, and the file that it leads to.
-func (p *proof) input(c bundle.InputChange) (name, target string) {
+// inputPaths returns the path of the input c from the workspace root, and its absolute path with symbolic links
+// resolved.
+func (p *proof) inputPaths(c bundle.InputChange) (name, target string) {
 	if c.New == nil {
-		return p.before.fromRoot(c.Old.Path), p.before.target(c.Old.Path)
+		return p.before.fromRoot(c.Old.Path), p.before.resolveBundlePath(c.Old.Path)
 	}
-	return p.after.fromRoot(c.New.Path), p.after.target(c.New.Path)
+	return p.after.fromRoot(c.New.Path), p.after.resolveBundlePath(c.New.Path)
 }
 
-// reach notes that a cell changes through an input.
-func (p *proof) reach(c *bundle.Config, input string) {
+// markAffected records that the cell c changes because input does. checkCells turns these records into notes.
+func (p *proof) markAffected(c *bundle.Config, input string) {
 	input = p.set.Shown(input)
-	p.reached[input] = append(p.reached[input], c.Output.Slug)
+	p.affected[input] = append(p.affected[input], c.Output.Slug)
 }
 
-// reachUnmeant is reach for an input that may come with the change that the cell is meant to have.
-func (p *proof) reachUnmeant(c *bundle.Config, input string) {
+// markIfUnintended is like markAffected, but skips a cell that has a goal, whose intended change may explain the input.
+func (p *proof) markIfUnintended(c *bundle.Config, input string) {
 	if _, isMeant := p.Goals[c.Output.Slug]; !isMeant {
-		p.reach(c, input)
+		p.markAffected(c, input)
 	}
 }
 
-// reachByWrite handles a cell that has a changed file as an input. No edit can do without definitions and fragments, so
-// an image that ships those must follow them, unless it names the very file that goes.
-func (p *proof) reachByWrite(c *bundle.Config, written changeset.Change, isNamed bool) {
-	verb, help := "change", byHand
+// checkWriteToInput refuses the change written, whose file is an input of the cell c. Definitions and fragments are
+// exempt, because every edit changes them: an image that ships them is only marked as affected. isNamed says that c
+// refers to a deleted file by name, which is refused for those too.
+func (p *proof) checkWriteToInput(c *bundle.Config, written changeset.Change, isNamed bool) {
+	verb, help := "change", helpEditByHand
 	switch {
-	case p.after.defines[written.Path] || p.before.defines[written.Path] && !isNamed:
-		p.reachUnmeant(c, written.Path)
+	case p.after.isDefinition[written.Path] || p.before.isDefinition[written.Path] && !isNamed:
+		p.markIfUnintended(c, written.Path)
 		return
 	case written.After == nil:
 		verb = "delete"
@@ -199,7 +207,7 @@ func (p *proof) reachByWrite(c *bundle.Config, written changeset.Change, isNamed
 		written.Path)
 }
 
-func (p *proof) refuseLoss(c *bundle.Config, name string) {
+func (p *proof) refuseLostFile(c *bundle.Config, name string) {
 	p.refuse(diag.New(CodeUnproved, source.NewPath(c.Cell.Image.Path).Whole(),
 		"`"+c.Output.Slug+"` would lose `"+p.set.Shown(name)+"`", "first change or remove the path that names this file"))
 }

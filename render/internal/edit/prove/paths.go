@@ -11,23 +11,23 @@ import (
 	"tailor/render/bundle"
 )
 
-// checkNamed holds that a cell keeps the files that it still names, or one of its base configs does.
-func (p *proof) checkNamed(was, now *bundle.Config) {
+// checkNamedFiles checks that the edit removes no file that the cell, or one of its base configs, still refers to.
+func (p *proof) checkNamedFiles(was, now *bundle.Config) {
 	for _, name := range hostFiles(now) {
 		if !p.Kind.addsCells() && baseConfig(was, name) != nil && baseConfig(now, name) == nil {
-			p.refuseLoss(now, p.after.fromRoot(name))
+			p.refuseLostFile(now, p.after.fromRoot(name))
 		}
 	}
-	for _, name := range p.named(now) {
-		if written := p.changes[p.after.resolved(name)]; written.Before != nil && written.After == nil {
-			p.reachByWrite(now, written, true)
+	for _, name := range p.allNamedPaths(now) {
+		if written := p.changes[p.after.resolvePath(name)]; written.Before != nil && written.After == nil {
+			p.checkWriteToInput(now, written, true)
 		}
 	}
 }
 
-// named returns the paths that a cell and its base configs write out, from the root.
-func (p *proof) named(c *bundle.Config) []string {
-	names := append(namedBy(c), dependenciesOf(c)...)
+// allNamedPaths returns the literal paths in c and in its base configs, relative to the workspace root.
+func (p *proof) allNamedPaths(c *bundle.Config) []string {
+	names := append(pathsInConfig(c), dependenciesOf(c)...)
 	for _, name := range hostFiles(c) {
 		names = append(names, p.after.fromRoot(name))
 	}
@@ -44,11 +44,13 @@ func hostFiles(c *bundle.Config) (names []string) {
 	return names
 }
 
-// Paths returns the paths of all files that a cell names, from the root of the workspace.
-func Paths(c *bundle.Config) []string { return append(namedBy(c), dependenciesOf(c)...) }
+// Paths returns the paths in c's config, inline scripts, `rpmSources` and `extraDependencies`, relative to the
+// workspace root. It leaves out base configs.
+func Paths(c *bundle.Config) []string { return append(pathsInConfig(c), dependenciesOf(c)...) }
 
-// namedBy returns the paths in a config and its inline scripts, from the root. A base config need not be a file.
-func namedBy(c *bundle.Config) (names []string) {
+// pathsInConfig returns the paths that c's config and inline scripts read, relative to the workspace root. It leaves
+// out base configs, which need not exist as files.
+func pathsInConfig(c *bundle.Config) (names []string) {
 	ic.EachPath(c.Config, func(n, _ *yamltree.Node, use ic.Use) {
 		if use.IsRead() && use != ic.BaseConfig {
 			names = append(names, relpath.Resolve(c.Cell.Image.Dir, n.Value))

@@ -16,7 +16,8 @@ import (
 	"tailor/render/internal/edit/changeset"
 )
 
-// checkUnseen refuses changes of files that may have a reader which no bundle shows.
+// checkUnseen refuses changes to files that may have a reader that no bundle records: an image hidden by a sparse
+// checkout, another workspace, or a script that computes a path.
 func (p *proof) checkUnseen() error {
 	p.checkSparse()
 	var texts []string
@@ -24,43 +25,47 @@ func (p *proof) checkUnseen() error {
 		_, more := img.Included()
 		texts = append(texts, more...)
 	}
-	// A path that may be any file of an image is hardly one of its YAML parts. Sparing them all would make an override of
-	// each edit.
+	// A prefix that covers a whole image is unlikely to refer to one of its YAML parts. Treating all parts as read-only
+	// would turn every edit into an override.
 	narrow := slices.DeleteFunc(slices.Clone(p.after.Unlisted), func(start bundle.PathStart) bool {
-		return slices.ContainsFunc(p.after.w.Images, func(img *render.Image) bool { return p.reader(img.Path, start) != nil })
+		return slices.ContainsFunc(p.after.w.Images, func(img *render.Image) bool {
+			return p.matchingPrefix(img.Path, start) != nil
+		})
 	})
 	for _, c := range p.set.Changes() {
 		starts := narrow
 		if slices.Contains(texts, c.Path) {
 			starts = p.after.Unlisted
 		}
-		if p.isShared(c) && p.isBesideExcluded(c.Path) {
+		if p.isShared(c) && p.excludedMayRead(c.Path) {
 			p.note("not checked: the images in `images.exclude`, which may read %s", p.set.Shown(c.Path))
 		}
-		if c.Before == nil || p.before.defines[c.Path] {
+		if c.Before == nil || p.before.isDefinition[c.Path] {
 			continue
 		}
-		if other := p.otherProject(c.Path, layout.Workspace); other != "" {
-			p.refuse(unproved("the images of the workspace in `"+other+"` may read `"+p.set.Shown(c.Path)+"`", byHand), c.Path)
-		} else if by := p.reader(c.Path, starts...); by != nil {
-			d := unproved("`"+p.cellWith(by)+"` may read `"+p.set.Shown(c.Path)+"` "+unlisted, byHand)
-			d.Labels = []diag.Label{{Span: p.editedFor([]string{c.Path})}, {Span: by.By.Span, Text: "through this"}}
+		if other := p.enclosingProject(c.Path, layout.Workspace); other != "" {
+			p.refuse(unproved("the images of the workspace in `"+other+"` may read `"+p.set.Shown(c.Path)+"`", helpEditByHand),
+				c.Path)
+		} else if by := p.matchingPrefix(c.Path, starts...); by != nil {
+			d := unproved("`"+p.slugWithPrefix(by)+"` may read `"+p.set.Shown(c.Path)+"` "+byUnlistedPath, helpEditByHand)
+			d.Labels = []diag.Label{{Span: p.blameSpan([]string{c.Path})}, {Span: by.By.Span, Text: "through this"}}
 			p.refuse(d, c.Path)
 		}
 	}
 	return p.refused()
 }
 
-// unseenReader says who may read a file that no bundle has, or returns "".
+// unseenReader describes, for a note, what may still read the file name although no bundle has it. It returns "" if
+// nothing may.
 func (p *proof) unseenReader(name string) string {
-	switch other := cmp.Or(p.otherProject(name, layout.Workspace), p.otherProject(name, ".git")); {
+	switch other := cmp.Or(p.enclosingProject(name, layout.Workspace), p.enclosingProject(name, ".git")); {
 	case len(p.hidden) > 0:
 		return "what the sparse checkout hides may read it"
-	case p.reader(name, p.after.Unlisted...) != nil || p.reader(name, p.after.Guessed...) != nil:
-		return "an image may read it " + unlisted
+	case p.matchingPrefix(name, p.after.Unlisted...) != nil || p.matchingPrefix(name, p.after.Guessed...) != nil:
+		return "an image may read it " + byUnlistedPath
 	case p.after.isNamedInSources(name):
 		return "a source still names it"
-	case p.isBesideExcluded(name):
+	case p.excludedMayRead(name):
 		return "an image in `images.exclude` may read it"
 	case other != "":
 		return "it belongs to the workspace or repository in " + other
@@ -68,8 +73,9 @@ func (p *proof) unseenReader(name string) string {
 	return ""
 }
 
-// cellWith returns the slug of a cell that has the start of a path.
-func (p *proof) cellWith(start *bundle.PathStart) (slug string) {
+// slugWithPrefix returns the slug of a cell whose config has the value that start comes from, or else of the first cell
+// of that image.
+func (p *proof) slugWithPrefix(start *bundle.PathStart) (slug string) {
 	for _, c := range p.after.Configs {
 		if c.Cell.Image != start.Image {
 			continue
@@ -82,9 +88,9 @@ func (p *proof) cellWith(start *bundle.PathStart) (slug string) {
 	return slug
 }
 
-// otherProject returns the directory around a file that has a marker, such as `.git`, and no image of the workspace, or
-// "".
-func (p *proof) otherProject(name, marker string) string {
+// enclosingProject returns the innermost directory above the file name that contains marker, such as `.git`. It returns
+// "" if there is none below the workspace root, or if that directory holds an image of this workspace.
+func (p *proof) enclosingProject(name, marker string) string {
 	dir := p.set.Around(name, marker)
 	isIn := func(img *render.Image) bool { return relpath.IsWithin(img.Dir, dir) }
 	if dir == "." || slices.ContainsFunc(p.before.w.Images, isIn) {
@@ -93,20 +99,21 @@ func (p *proof) otherProject(name, marker string) string {
 	return p.set.Shown(dir)
 }
 
-const unlisted = "by a path that is computed or absolute, or with the whole directory"
+const byUnlistedPath = "by a path that is computed or absolute, or with the whole directory"
 
-// reader returns the first of some starts that the path of a file has, or nil.
-func (p *proof) reader(name string, starts ...bundle.PathStart) *bundle.PathStart {
+// matchingPrefix returns the first of starts that is a prefix of the path of the file name, or nil.
+func (p *proof) matchingPrefix(name string, starts ...bundle.PathStart) *bundle.PathStart {
 	target := p.set.Absolute(name)
 	for i := range starts {
-		if dir, rest := path.Split(starts[i].Path); strings.HasPrefix(target, p.after.target(dir)+"/"+rest) {
+		if dir, rest := path.Split(starts[i].Path); strings.HasPrefix(target, p.after.resolveBundlePath(dir)+"/"+rest) {
 			return &starts[i]
 		}
 	}
 	return nil
 }
 
-// checkSparse counts each hidden definition and fragment as a reader of all that images can share.
+// checkSparse refuses changes that could affect what a sparse checkout hides. It assumes that each hidden definition
+// and fragment reads every file that images can share.
 func (p *proof) checkSparse() {
 	const help = "check it out with `git sparse-checkout add`, and run this again"
 	var layers []string
@@ -139,12 +146,12 @@ func (p *proof) checkSparse() {
 	}
 }
 
-// isShared reports whether a change is one of an included file, or of the params of all images.
+// isShared reports whether c can affect several images: it changes an included file, or the params of the workspace.
 func (p *proof) isShared(c changeset.Change) bool {
 	if c.Path == p.set.Place().Marker {
 		return !yamltree.Equal(p.before.w.Params(), p.after.w.Params())
 	}
-	return c.Before != nil && !p.before.defines[c.Path]
+	return c.Before != nil && !p.before.isDefinition[c.Path]
 }
 
 // hides reports whether the sparse checkout hides a file, or one in a directory.
@@ -165,8 +172,9 @@ func (s *snapshot) isNamedInSources(name string) (found bool) {
 	return found
 }
 
-// isBesideExcluded reports whether a file belongs to no image, in a workspace that excludes some.
-func (p *proof) isBesideExcluded(name string) bool {
+// excludedMayRead reports whether an image in `images.exclude` may read the file name: the workspace excludes images,
+// and the file belongs to none of the others.
+func (p *proof) excludedMayRead(name string) bool {
 	doc, err := p.set.Document(p.set.Place().Marker)
 	return err == nil && len(doc.Root.Get("images").Get("exclude").List()) > 0 &&
 		!slices.ContainsFunc(p.before.w.Images, func(img *render.Image) bool {

@@ -17,18 +17,20 @@ type Barrier struct {
 	Path string
 }
 
-// barriers returns the overrides that this run has written in the layers of some cells, and that hide a list.
-func (t *tidier) barriers(edited []*cell) (all []Barrier) {
-	for _, l := range filter(t.near(edited), func(l *layer) bool { return t.Tree(l.File) != t.Original(l.File) }) {
-		said := t.section(l, nil, "config")
-		if countOverrides(said) == 0 {
+// newBarriers returns the overrides that this run has written in the layers of some cells, and that hide a list.
+func (t *tidier) newBarriers(edited []*cell) (all []Barrier) {
+	for _, l := range filter(t.affectedLayers(edited), func(l *layer) bool {
+		return t.Tree(l.File) != t.Original(l.File)
+	}) {
+		written := t.writtenAt(l, nil, "config")
+		if countOverrides(written) == 0 {
 			continue
 		}
 		known := map[string]bool{}
 		for _, c := range l.Cells {
 			inherited := t.inherited(c, l, nil)
 			eachBarrier("", t.Original(l.File).At(l.At).Get("config"), inherited, func(b Barrier) { known[b.Path] = true })
-			eachBarrier("", said, inherited, func(b Barrier) {
+			eachBarrier("", written, inherited, func(b Barrier) {
 				if !known[b.Path] {
 					known[b.Path], b.File = true, l.File
 					all = append(all, b)
@@ -39,12 +41,13 @@ func (t *tidier) barriers(edited []*cell) (all []Barrier) {
 	return all
 }
 
-// eachBarrier visits the overrides in the value at a path that hide an inherited list, also in merged items.
-func eachBarrier(name string, said, inherited *node, visit func(Barrier)) {
-	switch merge := said.Get(directives.KeyMerge); {
-	case said == nil || !hasList(inherited):
-	case directives.Displaces(said):
-		visit(Barrier{Directive: append(said.Keys(), said.Value)[0], Path: cmp.Or(name, "config")})
+// eachBarrier calls visit for each override in written that hides a list in inherited, also inside the items of a
+// `$merge`. name is the config path of both.
+func eachBarrier(name string, written, inherited *node, visit func(Barrier)) {
+	switch merge := written.Get(directives.KeyMerge); {
+	case written == nil || !hasList(inherited):
+	case directives.Displaces(written):
+		visit(Barrier{Directive: append(written.Keys(), written.Value)[0], Path: cmp.Or(name, "config")})
 	case merge != nil:
 		for _, item := range merge.Get("items").List() {
 			key := merge.Get("key")
@@ -56,7 +59,7 @@ func eachBarrier(name string, said, inherited *node, visit func(Barrier)) {
 			}
 		}
 	default:
-		for _, e := range said.Entries {
+		for _, e := range written.Entries {
 			eachBarrier(yamltree.Path{}.Key(e.Key.Name)[0].Below(name), e.Value, inherited.Get(e.Key.Name), visit)
 		}
 	}

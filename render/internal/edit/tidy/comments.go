@@ -12,30 +12,31 @@ import (
 	"tailor/internal/yamledit"
 )
 
-// holdComments notes where the comments of some layers are. The function that it returns gives each comment whose value
-// has left its place to the same value in its new one.
-func (t *tidier) holdComments(layers []*layer) (carry func()) {
+// trackComments records what layers contain before they are rewritten. Calling carry afterwards moves the comment of
+// each value that was moved or rewritten to the new position of that value.
+func (t *tidier) trackComments(layers []*layer) (carry func()) {
 	before, cells := map[*layer]*node{}, []*cell{}
 	for _, l := range layers {
-		if before[l] = t.section(l, nil); l.Fragment == nil {
+		if before[l] = t.writtenAt(l, nil); l.Fragment == nil {
 			cells = append(cells, l.Cells...)
 		}
 	}
 	return func() {
-		places := map[*layer]map[string]source.Span{}
+		spans := map[*layer]map[string]source.Span{}
 		for _, l := range layersOf(cells) {
-			places[l] = placesIn(t.section(l, nil))
+			spans[l] = valueSpans(t.writtenAt(l, nil))
 		}
 		for _, l := range layers {
-			if before[l] != t.section(l, nil) {
-				t.carryComments(l, placesIn(before[l]), places)
+			if before[l] != t.writtenAt(l, nil) {
+				t.carryComments(l, valueSpans(before[l]), spans)
 			}
 		}
 	}
 }
 
-// carryComments moves the comments of a layer from their old places.
-func (t *tidier) carryComments(l *layer, old map[string]source.Span, places map[*layer]map[string]source.Span) {
+// carryComments moves the comments of the values that are no longer in the file of l to their new positions. old is the
+// [valueSpans] of l before the rewrite, and spans has those of each layer after it.
+func (t *tidier) carryComments(l *layer, old map[string]source.Span, spans map[*layer]map[string]source.Span) {
 	had, _, dropped := t.Comments(l.File)
 	stays := map[source.Span]bool{}
 	walk(t.Tree(l.File), func(n *node) { stays[n.Span] = true })
@@ -44,16 +45,16 @@ func (t *tidier) carryComments(l *layer, old map[string]source.Span, places map[
 		added[at], dropped[from] = added[at].Plus(had[from]), had[from]
 	}
 	for _, key := range slices.Sorted(maps.Keys(old)) {
-		from, name := old[key], strings.TrimRight(key, wrapped)
+		from, name := old[key], strings.TrimRight(key, operandSuffix)
 		if len(had[from].Lines()) == 0 || stays[from] {
 			continue
 		}
-		if at, ok := places[l][name]; ok {
+		if at, ok := spans[l][name]; ok {
 			give(l.File, at, from)
 			continue
 		}
 		for _, m := range layersOf(l.Cells) {
-			if at, ok := places[m][name]; ok && (t.moved[m.File] || compare(m, l) < 0) {
+			if at, ok := spans[m][name]; ok && (t.moved[m.File] || compareLayers(m, l) < 0) {
 				give(m.File, at, from)
 			}
 		}
@@ -65,12 +66,12 @@ func (t *tidier) carryComments(l *layer, old map[string]source.Span, places map[
 	}
 }
 
-// wrapped ends the name of a value inside a directive.
-const wrapped = "\x01"
+// operandSuffix is appended to the key of a value inside a directive, to tell it from the directive itself.
+const operandSuffix = "\x01"
 
-// placesIn returns the places of the values in the sections of a layer, by names that are the same in each layer that
-// says the same.
-func placesIn(own *node) map[string]source.Span {
+// valueSpans returns the span of each value in the `params` and `config` of a layer. The keys consist of path and data,
+// as in `config.os.hostname=box`, so equal values have the same key in every layer.
+func valueSpans(own *node) map[string]source.Span {
 	places := map[string]source.Span{}
 	var visit func(name, wraps string, n *node)
 	visit = func(name, wraps string, n *node) {
@@ -85,7 +86,7 @@ func placesIn(own *node) map[string]source.Span {
 		}
 		for i, o := range directives.Operands(n) {
 			if o.Role == directives.WholeValue || o.Role == directives.NewItems {
-				visit(name, wraps+strings.Repeat(wrapped, i+1), o.Node)
+				visit(name, wraps+strings.Repeat(operandSuffix, i+1), o.Node)
 			}
 		}
 	}
@@ -97,9 +98,9 @@ func placesIn(own *node) map[string]source.Span {
 	return places
 }
 
-// giveComments gives a file the comments of the values that it has from the config of a cell. Placement would search
-// for the place of each.
-func (t *tidier) giveComments(c *cell, file string) {
+// copyConfigComments copies the comments of the goal config of c to the values that file has taken from it. That saves
+// package placement a search for the position of each one.
+func (t *tidier) copyConfigComments(c *cell, file string) {
 	_, added, _ := t.Comments(file)
 	for _, e := range cmp.Or(t.Tree(file), &node{}).Entries {
 		e.Value.Walk(func(n *node) {

@@ -8,19 +8,19 @@ import (
 	"tailor/internal/items"
 )
 
-// overrides are the directives that take back or change what is inherited.
-var overrides = []string{
+// overrideKeys are the directives that remove or change an inherited value.
+var overrideKeys = []string{
 	directives.KeySet, directives.KeyReplace, directives.KeyUnset, directives.KeyRemove, directives.KeyMerge,
 }
 
-// handwork returns a text for each directive in a value that is more than a way to write data: a file, a priority, an
-// order. No step may lose one.
-func handwork(value *node) (all []string) {
+// manualDirectives returns an identifying string for each directive in value that expresses a choice of its author: a
+// file, a priority or an order, as opposed to an override or a list edit. No step may lose one.
+func manualDirectives(value *node) (all []string) {
 	plain := []string{directives.KeyPrepend, directives.KeyInsert, directives.KeyAppend, directives.KeyMatch}
 	walk(value, func(n *node) {
 		for _, e := range n.Entries {
 			if name := e.Key.Name; strings.HasPrefix(name, "$") && !slices.Contains(plain, name) &&
-				!slices.Contains(overrides, name) {
+				!slices.Contains(overrideKeys, name) {
 				all = append(all, name+items.DataKey(e.Value))
 			}
 		}

@@ -13,44 +13,46 @@ import (
 
 // fact is a value that moves as a whole: a scalar, an item of a list, or a disk layout.
 type fact struct {
-	at     yamltree.Path // of keys; for an item that of its list
+	at     yamltree.Path // keys only; for an item, the path of its list
 	value  *node
 	isItem bool
-	key    string // is the same for the same fact in other configs
+	key    string // path and data, which identify the fact across configs
 }
 
 type facts []fact
 
-// isWhole reports whether the value at a path is not taken apart.
-func isWhole(at yamltree.Path, n *node) bool {
+// isAtomic reports whether n, the value at a config path, is handled as one unit: a scalar, an empty map or list, or a
+// disk layout.
+func isAtomic(at yamltree.Path, n *node) bool {
 	return n.Size() == 1 || len(at) == 1 && at[0].Key == ic.LayoutKey && ic.IsLayout(n)
 }
 
 // factsOf returns the facts of a config, in its order.
 func factsOf(config *node) (all facts) {
-	sift(config, func(f fact) bool {
+	filterFacts(config, func(f fact) bool {
 		all = append(all, f)
 		return true
 	})
 	return all
 }
 
-// sift returns a config with only some of its facts, and without the maps and lists that lose all of them.
-func sift(config *node, keep func(fact) bool) *node { return siftMap(nil, config, keep) }
+// filterFacts returns config with only the facts that keep accepts. It drops the maps and lists that lose all their
+// facts.
+func filterFacts(config *node, keep func(fact) bool) *node { return filterFactsAt(nil, config, keep) }
 
-func siftMap(at yamltree.Path, m *node, keep func(fact) bool) *node {
+func filterFactsAt(at yamltree.Path, m *node, keep func(fact) bool) *node {
 	var entries []yamltree.Entry
 	for _, e := range m.Entries {
 		at, n := at.Key(e.Key.Name), e.Value
 		name := at.String()
 		switch {
-		case isWhole(at, n):
+		case isAtomic(at, n):
 			if keep(fact{at, n, false, name + "=" + items.DataKey(n)}) {
 				entries = append(entries, e)
 			}
 			continue
 		case n.Kind == yamltree.Map:
-			e.Value = siftMap(at, n, keep)
+			e.Value = filterFactsAt(at, n, keep)
 		default:
 			stays := func(item *node) bool { return keep(fact{at, item, true, name + "+" + items.DataKey(item)}) }
 			e.Value = yamltree.NewList(filter(n.Items, stays), n.Span)
@@ -62,8 +64,8 @@ func siftMap(at yamltree.Path, m *node, keep func(fact) bool) *node {
 	return yamltree.NewMap(entries, m.Span)
 }
 
-// has returns the test whether a fact is among some.
-func (fs facts) has() func(fact) bool {
+// containsFunc returns a function that reports whether a fact is in fs.
+func (fs facts) containsFunc() func(fact) bool {
 	keys := make(map[string]bool, len(fs))
 	for _, f := range fs {
 		keys[f.key] = true
@@ -71,9 +73,11 @@ func (fs facts) has() func(fact) bool {
 	return func(f fact) bool { return keys[f.key] }
 }
 
-func (fs facts) minus(others facts) facts { return slices.DeleteFunc(slices.Clone(fs), others.has()) }
+func (fs facts) minus(others facts) facts {
+	return slices.DeleteFunc(slices.Clone(fs), others.containsFunc())
+}
 
-// byPath parts facts by their paths. Those of one list follow each other.
+// byPath splits fs into runs with the same path, so that the items of one list stay together.
 func (fs facts) byPath() (parts []facts) {
 	for i, f := range fs {
 		if i == 0 || !slices.Equal(f.at, fs[i-1].at) {
@@ -84,7 +88,7 @@ func (fs facts) byPath() (parts []facts) {
 	return parts
 }
 
-// addedTo returns a config that has the facts too. Items get the places that they have in another config.
+// addedTo returns config with fs added. List items are inserted at the positions that they have in the config like.
 func (fs facts) addedTo(config, like *node) *node {
 	for _, part := range fs.byPath() {
 		at, value := part[0].at, part[0].value
@@ -96,7 +100,8 @@ func (fs facts) addedTo(config, like *node) *node {
 	return config
 }
 
-// insertedInto returns a list with the items, each before the next one of another list that it has.
+// insertedInto returns list with the items in fs inserted. Each one is put before the first item of list that follows
+// it in like, or else at the end.
 func (fs facts) insertedInto(list, like *node) *node {
 	missing := map[string]*node{}
 	for _, f := range fs {

@@ -13,13 +13,15 @@ import (
 	"tailor/render/internal/edit/spell"
 )
 
-// section returns what a layer says at some keys, with other trees for some files.
-func (t *tidier) section(l *layer, trees placement.Trees, keys ...string) *node {
+// writtenAt returns what the file of l has at keys, or nil. A tree in trees takes the place of the draft's tree of that
+// file.
+func (t *tidier) writtenAt(l *layer, trees placement.Trees, keys ...string) *node {
 	return cmp.Or(trees[l.File], t.Tree(l.File)).At(slices.Concat(l.At, yamledit.Keys(keys...)))
 }
 
-// put makes a layer say something at some keys. nil removes it, and what is empty then.
-func (t *tidier) put(l *layer, trees placement.Trees, value *node, keys ...string) {
+// setWritten stores in trees the file of l with value at keys; the draft does not change. A nil value deletes the key,
+// and the maps that become empty.
+func (t *tidier) setWritten(l *layer, trees placement.Trees, value *node, keys ...string) {
 	root, at := cmp.Or(trees[l.File], t.Tree(l.File)), slices.Concat(l.At, yamledit.Keys(keys...))
 	switch {
 	case root.At(at) == value:
@@ -30,12 +32,13 @@ func (t *tidier) put(l *layer, trees placement.Trees, value *node, keys ...strin
 	}
 }
 
-// inherited returns what the layers before one give a cell, and upTo what they give with it.
+// inherited returns the config of c merged from the layers before l. Its names are not filled in.
 func (t *tidier) inherited(c *cell, l *layer, trees placement.Trees) *node {
 	return t.Merge(c, c.Layers[:slices.Index(c.Layers, l)], trees)
 }
 
-func (t *tidier) upTo(c *cell, l *layer, trees placement.Trees) *node {
+// resultAfter returns the config of c merged from the layers up to and including l. Its names are not filled in.
+func (t *tidier) resultAfter(c *cell, l *layer, trees placement.Trees) *node {
 	return t.Merge(c, c.Layers[:slices.Index(c.Layers, l)+1], trees)
 }
 
@@ -50,11 +53,12 @@ func layersOf(cells []*cell) []*layer {
 			}
 		}
 	}
-	slices.SortStableFunc(all, compare)
+	slices.SortStableFunc(all, compareLayers)
 	return all
 }
 
-func compare(a, b *layer) int {
+// compareLayers orders layers as they are merged: the base first, then the fragments.
+func compareLayers(a, b *layer) int {
 	switch {
 	case a.Fragment != nil && b.Fragment != nil:
 		return fragments.Compare(a.Fragment, b.Fragment)
@@ -73,19 +77,19 @@ func (t *tidier) coveringLayers(cells []*cell, notBefore func(*cell) *layer) (ou
 	for i, c := range cells {
 		values[i] = c.Cell.Values
 	}
-	housed := map[*cell]bool{}
+	covered := map[*cell]bool{}
 	for _, f := range cover.Fragments(img.Matrix, values, img.Cells, 0) {
 		l := t.LayerFor(cells[0], f)
 		if l != nil && len(l.Cells) > 1 && mayShareValues(l) &&
-			!slices.ContainsFunc(l.Cells, func(c *cell) bool { return compare(l, notBefore(c)) < 0 }) {
+			!slices.ContainsFunc(l.Cells, func(c *cell) bool { return compareLayers(l, notBefore(c)) < 0 }) {
 			for _, c := range l.Cells {
-				housed[c] = true
+				covered[c] = true
 			}
 			out = append(out, l)
 		}
 	}
-	for _, c := range filter(cells, func(c *cell) bool { return !housed[c] }) {
-		out = append(out, t.own(c, notBefore(c)))
+	for _, c := range filter(cells, func(c *cell) bool { return !covered[c] }) {
+		out = append(out, t.exclusiveLayer(c, notBefore(c)))
 	}
 	return out
 }
@@ -100,14 +104,14 @@ func mayShareValues(l *layer) bool {
 	return len(img.Matrix) == 1 || len(l.Cells) > 1 && 3*len(l.Cells) >= len(img.Cells)
 }
 
-// own returns a layer of one cell alone that applies no earlier than floor: one with a config, else the one with the
-// shortest path.
-func (t *tidier) own(c *cell, floor *layer) *layer {
+// exclusiveLayer returns a layer that applies to c alone and is merged no earlier than notBefore. It prefers one that
+// has a `config`, then the one with the shortest path. If there is none, it returns notBefore.
+func (t *tidier) exclusiveLayer(c *cell, notBefore *layer) *layer {
 	fits := func(l *layer) bool {
-		return l != nil && len(l.Cells) == 1 && compare(l, floor) >= 0 && mayShareValues(l)
+		return l != nil && len(l.Cells) == 1 && compareLayers(l, notBefore) >= 0 && mayShareValues(l)
 	}
 	for _, l := range slices.Backward(layersOf([]*cell{c})) {
-		if fits(l) && t.section(l, nil, "config") != nil {
+		if fits(l) && t.writtenAt(l, nil, "config") != nil {
 			return l
 		}
 	}
@@ -120,13 +124,13 @@ func (t *tidier) own(c *cell, floor *layer) *layer {
 			return l
 		}
 	}
-	return floor
+	return notBefore
 }
 
-// lastWith returns the last layer of a cell that says something at some keys, or its definition.
-func (t *tidier) lastWith(c *cell, keys ...string) *layer {
+// lastLayerWith returns the last layer of c that has a value at keys, or else the base. It skips features.
+func (t *tidier) lastLayerWith(c *cell, keys ...string) *layer {
 	for _, l := range slices.Backward(layersOf([]*cell{c})) {
-		if t.section(l, nil, keys...) != nil {
+		if t.writtenAt(l, nil, keys...) != nil {
 			return l
 		}
 	}

@@ -17,24 +17,25 @@ import (
 	"tailor/render/internal/edit/spell"
 )
 
-// joinLayout lets cells include the layout of another cell that differs at most in sizes, or with exact in params.
-func (t *tidier) joinLayout(group []*cell, exact bool) bool {
+// reuseLayoutFile makes group include the layout file of another cell, and reports whether one fits. The file may
+// differ from the goal in params and sizes; with exact, only in params.
+func (t *tidier) reuseLayoutFile(group []*cell, exact bool) bool {
 	first := group[0]
 	seen := map[string]bool{"": true, t.layoutFile(first): true}
 	for _, other := range first.Layers[0].Cells {
-		said := t.section(t.lastWith(other, "config", ic.LayoutKey), nil, "config", ic.LayoutKey)
+		said := t.writtenAt(t.lastLayerWith(other, "config", ic.LayoutKey), nil, "config", ic.LayoutKey)
 		if said == nil || other.Deferred {
 			continue
 		}
-		file := fileOf(first.Cell.Image, directives.Body(said))
-		if seen[file] || !t.hasLayout(other) {
+		file := includedFile(first.Cell.Image, directives.Body(said))
+		if seen[file] || !t.hasWantedLayout(other) {
 			continue
 		}
 		seen[file] = true
-		differing, isAlike := differences(nil, t.Tree(file), wantedLayout(first))
+		differing, isAlike := scalarDiffs(nil, t.Tree(file), wantedLayout(first))
 		fixed := filter(differing, func(at yamltree.Path) bool { return paramAt(t.Tree(file), at) == "" })
-		if isAlike && fitForParams(fixed, false) && (!exact || len(fixed) == 0 && !t.isNamedByAxis(first)) &&
-			t.withParams(group, file, t.usersOf(file), differing, t.including(group, file)) {
+		if isAlike && canBecomeParams(fixed, false) && (!exact || len(fixed) == 0 && !t.isNamedByAxis(first)) &&
+			t.changeByParams(group, file, t.layoutUsers(file), differing, t.treesIncluding(group, file)) {
 			return true
 		}
 	}
@@ -43,35 +44,38 @@ func (t *tidier) joinLayout(group []*cell, exact bool) bool {
 
 // isNamedByAxis reports whether the file of a cell's layout has a name such as `layouts/${edition}.yaml`.
 func (t *tidier) isNamedByAxis(c *cell) bool {
-	said := t.section(t.lastWith(c, "config", ic.LayoutKey), nil, "config", ic.LayoutKey)
+	said := t.writtenAt(t.lastLayerWith(c, "config", ic.LayoutKey), nil, "config", ic.LayoutKey)
 	return said != nil && directives.Body(said).Get(directives.KeyInclude).Has(yamltree.HasTemplate)
 }
 
-// newLayout gives cells a new file with the layout that they want.
+// newLayout writes the layout that group wants to a new file, and makes group include it. It does nothing if group has
+// all cells of the image.
 func (t *tidier) newLayout(group []*cell) {
 	first := group[0]
 	if len(group) == len(first.Layers[0].Cells) {
 		return // it belongs into the definition
 	}
-	file := t.newLayoutFile(first)
-	trees := t.including(group, file)
-	if trees[file] = t.Written(first).Get(ic.LayoutKey); first.Deferred {
+	file := t.freeLayoutPath(first)
+	trees := t.treesIncluding(group, file)
+	if trees[file] = t.GoalAsSource(first).Get(ic.LayoutKey); first.Deferred {
 		trees[file] = spell.Literal(wantedLayout(first))
 	}
-	if t.Take(placement.Step{Trees: trees, Cells: group, Changes: true, Says: layoutSays(first)}) {
-		t.giveComments(first, file)
+	if t.Apply(placement.Step{Trees: trees, Cells: group, Changes: true, Says: layoutStepLabel(first)}) {
+		t.copyConfigComments(first, file)
 	}
 }
 
-func layoutSays(c *cell) string {
+// layoutStepLabel returns the text that reports a change of the layout of c. It is "" for an existing cell, so that the
+// report lists the single changes.
+func layoutStepLabel(c *cell) string {
 	if c.Deferred {
 		return "its disk layout"
 	}
 	return ""
 }
 
-// newLayoutFile returns a free name for the layout of a cell, beside the other layouts of its image.
-func (t *tidier) newLayoutFile(c *cell) string {
+// freeLayoutPath returns a free name for the layout of a cell, beside the other layouts of its image.
+func (t *tidier) freeLayoutPath(c *cell) string {
 	img := c.Cell.Image
 	dir := path.Join(img.Dir, "layouts")
 	for _, other := range c.Layers[0].Cells {
@@ -89,18 +93,19 @@ func (t *tidier) newLayoutFile(c *cell) string {
 	}
 }
 
-// including returns the trees in which some cells include a file as their layout.
-func (t *tidier) including(group []*cell, file string) placement.Trees {
+// treesIncluding returns the edited trees in which the cells of group include file as their layout.
+func (t *tidier) treesIncluding(group []*cell, file string) placement.Trees {
 	trees := placement.Trees{}
-	for _, l := range t.layoutHomes(group) {
-		said := includeOf(group[0], file)
-		if old := t.section(l, nil, "config", ic.LayoutKey); old.Get(directives.KeyInclude) != nil && len(old.Entries) == 1 {
-			said = yamledit.InPlaceOf(old, said)
+	for _, l := range t.layoutLayers(group) {
+		include := includeOf(group[0], file)
+		if old := t.writtenAt(l, nil, "config", ic.LayoutKey); old.Get(directives.KeyInclude) != nil &&
+			len(old.Entries) == 1 {
+			include = yamledit.InPlaceOf(old, include)
 		}
 		if t.inherited(l.Cells[0], l, nil).Get(ic.LayoutKey) != nil {
-			said = yamledit.Map(directives.KeySet, said)
+			include = yamledit.Map(directives.KeySet, include)
 		}
-		t.put(l, trees, said, "config", ic.LayoutKey)
+		t.setWritten(l, trees, include, "config", ic.LayoutKey)
 	}
 	return trees
 }
@@ -110,17 +115,19 @@ func includeOf(c *cell, file string) *node {
 	return spell.Directive(directives.KeyInclude, yamledit.String(name))
 }
 
-// layoutHomes returns the layers in which some cells say something about their layout, and no other cell does.
-func (t *tidier) layoutHomes(group []*cell) []*layer {
-	floor := func(c *cell) *layer { return t.lastWith(c, "config", ic.LayoutKey) }
+// layoutLayers returns the layers in which to write the layout of group, or its params, without affecting other cells.
+// It prefers the layers that already set the layout for these cells alone.
+func (t *tidier) layoutLayers(group []*cell) []*layer {
+	floor := func(c *cell) *layer { return t.lastLayerWith(c, "config", ic.LayoutKey) }
 	if c := group[0]; c.Deferred {
-		return []*layer{t.own(c, t.lastWith(c, "config"))}
+		return []*layer{t.exclusiveLayer(c, t.lastLayerWith(c, "config"))}
 	}
 	var homes []*layer
 	rest := filter(group, func(c *cell) bool {
 		l := floor(c)
 		isShared := slices.ContainsFunc(l.Cells, func(c *cell) bool { return floor(c) == l && !slices.Contains(group, c) })
-		if isShared = isShared || t.section(l, nil, "config", ic.LayoutKey) == nil; !isShared && !slices.Contains(homes, l) {
+		isShared = isShared || t.writtenAt(l, nil, "config", ic.LayoutKey) == nil
+		if !isShared && !slices.Contains(homes, l) {
 			homes = append(homes, l)
 		}
 		return isShared

@@ -15,7 +15,7 @@ import (
 
 // changeLayouts gives cells the disk layouts that they want, where that would otherwise take an override.
 func (t *tidier) changeLayouts(cells []*cell) {
-	cells = filter(cells, func(c *cell) bool { return ic.IsLayout(wantedLayout(c)) && !t.hasLayout(c) })
+	cells = filter(cells, func(c *cell) bool { return ic.IsLayout(wantedLayout(c)) && !t.hasWantedLayout(c) })
 	for len(cells) > 0 {
 		first := cells[0]
 		agrees := func(c *cell) bool {
@@ -36,16 +36,16 @@ func (t *tidier) layout(c *cell) (raw, filled *node) {
 	return raw.Get(ic.LayoutKey), filled.Get(ic.LayoutKey)
 }
 
-func (t *tidier) hasLayout(c *cell) bool {
+func (t *tidier) hasWantedLayout(c *cell) bool {
 	_, filled := t.layout(c)
 	return yamltree.Equal(filled, wantedLayout(c))
 }
 
-// layoutFile returns the file that gives a cell its layout: a layer, or the file that a layer includes. It is "" if
-// the cell has none, or if it is made in another way, which is the user's.
+// layoutFile returns the file that defines the disk layout of c: a layer, or the file that a layer includes. It returns
+// "" if c has no layout, or if a person has composed it in another way.
 func (t *tidier) layoutFile(c *cell) string {
 	for _, l := range slices.Backward(c.Layers) {
-		said := t.section(l, nil, "config", ic.LayoutKey)
+		said := t.writtenAt(l, nil, "config", ic.LayoutKey)
 		if said == nil {
 			continue
 		}
@@ -63,8 +63,8 @@ func (t *tidier) layoutFile(c *cell) string {
 	return ""
 }
 
-// usersOf returns the cells that have their layouts from a file.
-func (t *tidier) usersOf(file string) []*cell {
+// layoutUsers returns the cells that have their layouts from a file.
+func (t *tidier) layoutUsers(file string) []*cell {
 	return filter(t.Cells, func(c *cell) bool { return t.layoutFile(c) == file })
 }
 
@@ -101,16 +101,16 @@ func (t *tidier) classifyLayout(group []*cell) layoutEdit {
 	if e.file == "" && ic.IsLayout(raw) && !first.Deferred {
 		return e
 	}
-	e.others = filter(t.usersOf(e.file), func(c *cell) bool { return !slices.Contains(group, c) && !c.Deferred })
+	e.others = filter(t.layoutUsers(e.file), func(c *cell) bool { return !slices.Contains(group, c) && !c.Deferred })
 	var sameShape bool
-	e.paths, sameShape = differences(nil, filled, wantedLayout(first))
+	e.paths, sameShape = scalarDiffs(nil, filled, wantedLayout(first))
 	literals := filter(e.paths, func(at yamltree.Path) bool { return paramAt(raw, at) == "" })
 	switch {
 	case sameShape && len(literals) == 0:
 		e.kind = leftToPlacement
-	case e.file != "" && t.changeAlike(first, e.others, literals, sameShape):
+	case e.file != "" && t.othersAgree(first, e.others, literals, sameShape):
 		e.kind = allUsersAgree
-	case sameShape && fitForParams(literals, !first.Deferred):
+	case sameShape && canBecomeParams(literals, !first.Deferred):
 		e.kind = sizesOnly
 	case sameShape:
 		e.kind = otherValues
@@ -127,9 +127,9 @@ func (t *tidier) changeLayout(group []*cell) {
 	case leftToPlacement:
 		return
 	case allUsersAgree: // if no other file has that layout already, placement edits this one
-		t.joinLayout(group, true)
+		t.reuseLayoutFile(group, true)
 	case sizesOnly:
-		if !t.withParams(group, e.file, e.others, e.paths, nil) {
+		if !t.changeByParams(group, e.file, e.others, e.paths, nil) {
 			t.switchLayoutFile(group, true)
 		}
 	case otherValues:
@@ -142,45 +142,47 @@ func (t *tidier) changeLayout(group []*cell) {
 // switchLayoutFile gives a group the layout file of another cell if one fits, and else a new file. A new cell whose
 // layout has the same shape as the inherited one gets no file: that copy would miss later edits of the original.
 func (t *tidier) switchLayoutFile(group []*cell, sameShape bool) {
-	if t.joinLayout(group, false) || group[0].Deferred && sameShape {
+	if t.reuseLayoutFile(group, false) || group[0].Deferred && sameShape {
 		return
 	}
 	t.newLayout(group)
 }
 
-// changeAlike reports whether the other users of a layout want the changes of a cell too, apart from params.
-func (t *tidier) changeAlike(c *cell, others []*cell, fixed []yamltree.Path, isAlike bool) bool {
+// othersAgree reports whether all of others also change their layout, to the one that c wants apart from sizes. With
+// sameShape, they must also want the same values as c at the paths in literals, which are not params.
+func (t *tidier) othersAgree(c *cell, others []*cell, literals []yamltree.Path, sameShape bool) bool {
 	return !slices.ContainsFunc(others, func(other *cell) bool {
-		differing, agrees := differences(nil, wantedLayout(other), wantedLayout(c))
-		return !agrees || t.hasLayout(other) || !fitForParams(differing, false) ||
-			isAlike && slices.ContainsFunc(fixed, func(at yamltree.Path) bool {
+		differing, agrees := scalarDiffs(nil, wantedLayout(other), wantedLayout(c))
+		return !agrees || t.hasWantedLayout(other) || !canBecomeParams(differing, false) ||
+			sameShape && slices.ContainsFunc(literals, func(at yamltree.Path) bool {
 				return !yamltree.Equal(wantedLayout(other).At(at), wantedLayout(c).At(at))
 			})
 	})
 }
 
-// differences returns the paths of the scalars in which two values differ, and false if they differ in more.
-func differences(at yamltree.Path, a, b *node) (paths []yamltree.Path, isAlike bool) {
+// scalarDiffs returns the paths of the scalars in which a and b differ, each prefixed with at. sameShape is false if
+// they also differ in their keys, their kinds or the length of a list.
+func scalarDiffs(at yamltree.Path, a, b *node) (paths []yamltree.Path, sameShape bool) {
 	if a == nil || b == nil || a.Kind != b.Kind || len(a.Items) != len(b.Items) || a.IsNull() != b.IsNull() {
 		return nil, false
 	}
 	if a.Kind == yamltree.Scalar && !yamltree.Equal(a, b) {
 		return []yamltree.Path{at}, true
 	}
-	isAlike = true
-	add := func(more []yamltree.Path, ok bool) { paths, isAlike = append(paths, more...), isAlike && ok }
+	sameShape = true
+	add := func(more []yamltree.Path, ok bool) { paths, sameShape = append(paths, more...), sameShape && ok }
 	for _, e := range items.PairEntries(a, b) {
-		add(differences(at.Key(e.Key), e.Old, e.New))
+		add(scalarDiffs(at.Key(e.Key), e.Old, e.New))
 	}
 	for i, item := range a.Items {
-		add(differences(at.Item(i), item, b.Items[i]))
+		add(scalarDiffs(at.Item(i), item, b.Items[i]))
 	}
-	return paths, isAlike
+	return paths, sameShape
 }
 
-// fitForParams reports whether the values at some paths of a layout are sizes. In an edit, one of them may be any value
-// that names nothing, so that it stays a small edit.
-func fitForParams(paths []yamltree.Path, isEdit bool) bool {
+// canBecomeParams reports whether all paths of a layout are sizes or offsets. With isEdit, for an existing cell, one
+// path may be any key that does not end in "id", so that a small edit stays small.
+func canBecomeParams(paths []yamltree.Path, isEdit bool) bool {
 	others := filter(paths, func(at yamltree.Path) bool { return !ic.IsSize(ic.LayoutKey + "." + at.General().String()) })
 	if !isEdit || len(others) != 1 {
 		return len(others) == 0
@@ -189,7 +191,7 @@ func fitForParams(paths []yamltree.Path, isEdit bool) bool {
 	return key != "" && !strings.HasSuffix(strings.ToLower(key), "id")
 }
 
-// paramAt returns the first name in the value at a path of a layout, or "".
+// paramAt returns the first `${NAME}` in the value at a path of layout, without the braces, or "".
 func paramAt(layout *node, at yamltree.Path) string {
 	return append(template.Names(cmp.Or(layout.At(at), &node{}).Value), "")[0]
 }

@@ -33,12 +33,12 @@ func (w writer) listEdit(inherited, want *node) *node {
 
 // removeAndAdd is listEdit with the positions of the items to remove.
 func (w writer) removeAndAdd(inherited, want *node, positions []int) *node {
-	var kept, gone []*node
+	var kept, removed []*node
 	finder, isGone := directives.NewFinder(inherited.Items), map[int]bool{}
 	for _, at := range positions {
 		if !isGone[at] {
-			gone = append(gone, spell.Anchor(inherited.Items, at))
-			for _, i := range finder.Find(gone[len(gone)-1]) { // `$remove` takes all equal items
+			removed = append(removed, spell.Anchor(inherited.Items, at))
+			for _, i := range finder.Find(removed[len(removed)-1]) { // `$remove` takes all equal items
 				isGone[i] = true
 			}
 		}
@@ -48,16 +48,16 @@ func (w writer) removeAndAdd(inherited, want *node, positions []int) *node {
 			kept = append(kept, item)
 		}
 	}
-	added := importer.Additions(yamledit.List(kept...), want, w.plain && gone == nil)
+	added := importer.Additions(yamledit.List(kept...), want, w.plain && removed == nil)
 	switch {
 	case added != nil && len(inherited.Items) > 0 && w.defaults[inherited.Items[0].Span]:
 		return nil
-	case gone == nil:
+	case removed == nil:
 		return added
 	case added == nil && len(kept) < len(want.Items):
 		return nil
 	}
-	return yamledit.WithEntry(added, 0, yamledit.Entry(directives.KeyRemove, yamledit.List(gone...)))
+	return yamledit.WithEntry(added, 0, yamledit.Entry(directives.KeyRemove, yamledit.List(removed...)))
 }
 
 // eachOverride visits the `$set`, `$replace` and `$unset` of a config that are outside of lists, with their paths.
@@ -71,11 +71,12 @@ func eachOverride(at yamltree.Path, n *node, visit func(yamltree.Path, *node)) {
 	}
 }
 
-// editLists turns overrides of whole lists into edits of the inherited ones. An older override may be meant to keep
-// items out, so it is only rewritten if this run has changed the list, and it has all inherited items.
+// editLists turns a `$set` or `$replace` of a whole list into an edit of the inherited list. An override from before
+// this run may be meant to keep items out, so it is rewritten only if this run has changed the list and it has all
+// inherited items.
 func (t *tidier) editLists(edited []*cell) {
-	for _, l := range t.near(edited) {
-		eachOverride(nil, t.section(l, nil, "config"), func(at yamltree.Path, n *node) {
+	for _, l := range t.affectedLayers(edited) {
+		eachOverride(nil, t.writtenAt(l, nil, "config"), func(at yamltree.Path, n *node) {
 			inLayer := slices.Concat(yamledit.Keys("config"), at)
 			old := t.Original(l.File).At(l.At).At(inLayer)
 			isOld := old != nil && directives.Displaces(old)
@@ -96,7 +97,7 @@ func (t *tidier) editLists(edited []*cell) {
 			if isOld {
 				step.Says = at.String() + ": extends the inherited list again"
 			}
-			t.Take(step)
+			t.Apply(step)
 		})
 	}
 }

@@ -17,14 +17,14 @@ import (
 	"tailor/render/internal/edit/spell"
 )
 
-// withParams gives some cells other values at some paths of the layout in a file, by params. Where the layout has none,
-// it gets one, and its other users keep their value. joining has the trees in which the cells come to that file, or is
-// nil if they have it.
-func (t *tidier) withParams(
-	group []*cell, file string, others []*cell, paths []yamltree.Path, joining placement.Trees,
+// changeByParams uses params to give group its goal values at paths of the layout in file, and reports whether it
+// succeeded. A literal value becomes a new param, which keeps the old value for others, the remaining users of file.
+// includes has the trees that make group include file, or is nil if it does already.
+func (t *tidier) changeByParams(
+	group []*cell, file string, others []*cell, paths []yamltree.Path, includes placement.Trees,
 ) bool {
 	trees, want := placement.Trees{}, spell.Literal(wantedLayout(group[0]))
-	maps.Copy(trees, joining)
+	maps.Copy(trees, includes)
 	raw, _ := t.layout(slices.Concat(others, group)[0])
 	taken := map[string]bool{}
 	for _, c := range slices.Concat(others, group) {
@@ -35,7 +35,7 @@ func (t *tidier) withParams(
 	}
 	for _, at := range paths {
 		name, old := paramAt(raw, at), raw.At(at)
-		if name != "" && joining == nil {
+		if name != "" && includes == nil {
 			continue // placement finds where it is set
 		}
 		root := cmp.Or(trees[file], t.Tree(file))
@@ -46,21 +46,21 @@ func (t *tidier) withParams(
 		if name == "" {
 			name = paramName(raw, at, taken)
 			trees[file] = yamledit.With(root, inFile, yamledit.InPlaceOf(old, yamledit.String(template.Ref(name))))
-			t.keepValue(trees, others, group, name, old)
+			t.setParamToOld(trees, others, group, name, old)
 		}
-		for _, l := range t.layoutHomes(group) {
+		for _, l := range t.layoutLayers(group) {
 			t.setParam(trees, l, name, want.At(at))
 		}
 	}
-	return t.Take(placement.Step{Trees: trees, Cells: group, Changes: true, Says: layoutSays(group[0])})
+	return t.Apply(placement.Step{Trees: trees, Cells: group, Changes: true, Says: layoutStepLabel(group[0])})
 }
 
-// keepValue sets a new param beside each place that names the layout for some cells. It is a default where the layer
-// also applies to a cell of the group.
-func (t *tidier) keepValue(trees placement.Trees, cells, group []*cell, name string, old *node) {
+// setParamToOld sets the new param name to old in each layer that gives one of cells its layout. It writes a `$default`
+// if that layer also applies to a cell of group.
+func (t *tidier) setParamToOld(trees placement.Trees, cells, group []*cell, name string, old *node) {
 	done := map[*layer]bool{}
 	for _, c := range cells {
-		l := t.lastWith(c, "config", ic.LayoutKey)
+		l := t.lastLayerWith(c, "config", ic.LayoutKey)
 		if done[l] {
 			continue
 		}
@@ -68,7 +68,7 @@ func (t *tidier) keepValue(trees placement.Trees, cells, group []*cell, name str
 		if done[l] = true; slices.ContainsFunc(group, func(c *cell) bool { return slices.Contains(c.Layers, l) }) {
 			value = spell.Directive(directives.KeyDefault, value)
 		}
-		t.put(l, trees, value, "params", name)
+		t.setWritten(l, trees, value, "params", name)
 	}
 }
 
@@ -76,15 +76,15 @@ func (t *tidier) keepValue(trees placement.Trees, cells, group []*cell, name str
 func (t *tidier) setParam(trees placement.Trees, l *layer, name string, value *node) {
 	c := l.Cells[0]
 	if slices.ContainsFunc(c.Layers[:slices.Index(c.Layers, l)], func(earlier *layer) bool {
-		old := t.section(earlier, trees, "params", name)
+		old := t.writtenAt(earlier, trees, "params", name)
 		return old != nil && old.Get(directives.KeyDefault) == nil
 	}) {
 		value = spell.Directive(directives.KeySet, value)
 	}
-	t.put(l, trees, value, "params", name)
+	t.setWritten(l, trees, value, "params", name)
 }
 
-// paramName returns a free name for the value at a path of a layout, and takes it.
+// paramName returns an unused param name for the value at a path of layout, and adds it to taken.
 func paramName(layout *node, at yamltree.Path, taken map[string]bool) string {
 	owner := "disk"
 	for i, step := range at {

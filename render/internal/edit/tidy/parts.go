@@ -12,26 +12,27 @@ import (
 	"tailor/render/internal/edit/placement"
 )
 
-// reuseParts lets a new cell name the files that other fragments name, if it has all that they give.
+// reuseParts copies each `$use`, `$include` and `$text` of the image's other fragments into own, the layer of the new
+// cell c, if that adds values that c wants and no others. It skips disk layouts.
 func (t *tidier) reuseParts(c *cell, own *layer) {
-	isWanted, tried := factsOf(c.Want).has(), map[string]bool{}
+	isWanted, tried := factsOf(c.Want).containsFunc(), map[string]bool{}
 	counts := func(trees placement.Trees) (right, wrong int) {
 		all := factsOf(t.Filled(c, trees))
 		right = len(filter(all, isWanted))
 		return right, len(all) - right
 	}
 	for _, l := range layersOf(c.Layers[0].Cells) {
-		eachReference(nil, t.section(l, nil, "config"), func(at yamltree.Path, n *node) {
+		eachReference(nil, t.writtenAt(l, nil, "config"), func(at yamltree.Path, n *node) {
 			key := at.String() + items.DataKey(n)
 			if tried[key] || slices.Contains(c.Layers, l) || c.Want.At(at) == nil || len(at) > 0 && at[0].Key == ic.LayoutKey {
 				return
 			}
 			tried[key] = true
 			trees := placement.Trees{}
-			t.put(own, trees, axes.Join(t.section(own, nil, "config"), yamledit.With(nil, at, n)), "config")
+			t.setWritten(own, trees, axes.Join(t.writtenAt(own, nil, "config"), yamledit.With(nil, at, n)), "config")
 			right, wrong := counts(nil)
 			if more, others := counts(trees); more > right && others <= wrong {
-				t.Take(placement.Step{Trees: trees, Cells: []*cell{c}, Changes: true})
+				t.Apply(placement.Step{Trees: trees, Cells: []*cell{c}, Changes: true})
 			}
 		})
 	}
@@ -59,22 +60,24 @@ func eachReference(at yamltree.Path, n *node, visit func(yamltree.Path, *node)) 
 	}
 }
 
-// leaveParts writes out the parts that an edited cell uses in its own fragment, if it takes most of them back.
-func (t *tidier) leaveParts(edited []*cell) {
+// inlineParts replaces the `$use` in the fragment of a single edited cell with the values that the cell still needs, if
+// it overrides more than half of what the parts provide.
+func (t *tidier) inlineParts(edited []*cell) {
 	const fewest = 3
 	for _, l := range filter(layersOf(edited), func(l *layer) bool { return len(l.Cells) == 1 }) {
-		c, old, trees := l.Cells[0], t.section(l, nil, "config"), placement.Trees{}
+		c, old, trees := l.Cells[0], t.writtenAt(l, nil, "config"), placement.Trees{}
 		if old.Get(directives.KeyUse) == nil || countOverrides(old) < fewest {
 			continue
 		}
-		want := t.upTo(c, l, nil)
-		t.put(l, trees, yamledit.Map(directives.KeyUse, old.Get(directives.KeyUse)), "config")
-		given := factsOf(t.upTo(c, l, trees)).minus(factsOf(t.inherited(c, l, nil)))
-		if gone := given.minus(factsOf(want)); 2*len(gone) <= len(given) || !slices.ContainsFunc(gone, t.lost[c].has()) {
+		want := t.resultAfter(c, l, nil)
+		t.setWritten(l, trees, yamledit.Map(directives.KeyUse, old.Get(directives.KeyUse)), "config")
+		given := factsOf(t.resultAfter(c, l, trees)).minus(factsOf(t.inherited(c, l, nil)))
+		if gone := given.minus(factsOf(want)); 2*len(gone) <= len(given) ||
+			!slices.ContainsFunc(gone, t.lost[c].containsFunc()) {
 			continue
 		}
-		t.put(l, trees, nil, "config")
+		t.setWritten(l, trees, nil, "config")
 		t.restate(t.writerFor(l.Cells), c, l, trees, want)
-		t.Take(placement.Step{Trees: trees, Cells: l.Cells, Says: "the rest of its parts"})
+		t.Apply(placement.Step{Trees: trees, Cells: l.Cells, Says: "the rest of its parts"})
 	}
 }

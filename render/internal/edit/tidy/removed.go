@@ -9,10 +9,10 @@ import (
 	"tailor/render"
 )
 
-// cleanUpAfter removes what only some removed cells needed, because `tailor validate` would warn of it: the overrides
-// of their other fragments, a config that the remaining cells override entirely, and params that nothing uses any more.
-// It removes overrides only from fragments that those cells had.
-func (t *tidier) cleanUpAfter(removed []*render.Cell) {
+// cleanUpAfterRemoval removes what only some removed cells needed, because `tailor validate` would warn of it: the
+// overrides of their other fragments, a config that the remaining cells override entirely, and params that nothing uses
+// any more. It removes overrides only from fragments that those cells had.
+func (t *tidier) cleanUpAfterRemoval(removed []*render.Cell) {
 	users, images := map[string][]*render.Cell{}, map[string]bool{} // by fragment and by name
 	for _, c := range removed {
 		images[c.Image.Name] = true
@@ -22,13 +22,13 @@ func (t *tidier) cleanUpAfter(removed []*render.Cell) {
 	}
 	left := filter(t.Cells, func(c *cell) bool { return images[c.Cell.Image.Name] })
 	shared := filter(layersOf(left), func(l *layer) bool { return users[l.File] != nil })
-	defer t.holdComments(shared)()
+	defer t.trackComments(shared)()
 	for _, l := range shared {
 		clear(t.touched)
 		t.dropOverridden(l)
 	}
 	for _, l := range shared {
-		t.touchRivals(l, users[l.File])
+		t.touchOtherFragments(l, users[l.File])
 		t.dropOverrides(l, slices.Sorted(maps.Keys(t.touched)))
 	}
 	unused := t.namesOnlyIn(removed, left)
@@ -38,8 +38,9 @@ func (t *tidier) cleanUpAfter(removed []*render.Cell) {
 	t.dropParams(left)
 }
 
-// touchRivals resets the touched paths to those at which the removed cells of a layer had another fragment.
-func (t *tidier) touchRivals(l *layer, removed []*render.Cell) {
+// touchOtherFragments resets t.touched to the config paths that the removed cells set in fragments other than l. An
+// override in l may have been needed only against those.
+func (t *tidier) touchOtherFragments(l *layer, removed []*render.Cell) {
 	clear(t.touched)
 	seen := map[string]bool{l.File: true}
 	for _, c := range removed {
@@ -52,6 +53,7 @@ func (t *tidier) touchRivals(l *layer, removed []*render.Cell) {
 	}
 }
 
+// touchAll marks as touched the path of each value in n that is not a plain map. at is the path of n.
 func (t *tidier) touchAll(at yamltree.Path, n *node) {
 	if n != nil && !isMap(n) {
 		t.touch(at)
@@ -73,7 +75,7 @@ func (t *tidier) namesOnlyIn(removed []*render.Cell, others []*cell) []string {
 		}
 	}
 	for i := 0; i < len(others) && len(names) > 0; i++ {
-		for _, name := range namesIn(t.raw(others[i])) {
+		for _, name := range namesIn(t.rawConfig(others[i])) {
 			delete(names, name)
 		}
 	}

@@ -43,14 +43,15 @@ func (s subtree) child(key string) subtree {
 	}
 }
 
-// writer says configs in the layers of an image.
+// writer computes what a layer must have in its `config` to reach a goal.
 type writer struct {
 	plain bool // no policy applies to lists
-	// references are `$include` and `$text`, by the places of what they stand for.
+	// references has each `$include` and `$text` of the layers, by the span of the content that it loads.
 	references map[source.Span]reference
 	defaults   map[source.Span]bool // the values that have `$default`
 }
 
+// reference is an `$include` or a `$text` as it is written, and the content of the file that it names.
 type reference struct{ written, content *node }
 
 // writerFor returns the writer for the layers of some cells, which have been merged.
@@ -58,9 +59,9 @@ func (t *tidier) writerFor(cells []*cell) writer {
 	img := cells[0].Cell.Image
 	w := writer{len(img.Policies()) == 0, map[source.Span]reference{}, map[source.Span]bool{}}
 	for _, l := range layersOf(cells) {
-		walk(t.section(l, nil, "config"), func(n *node) {
+		walk(t.writtenAt(l, nil, "config"), func(n *node) {
 			walk(n.Get(directives.KeyDefault), func(n *node) { w.defaults[n.Span] = true })
-			if content := t.Included(fileOf(img, n)); content != nil {
+			if content := t.Included(includedFile(img, n)); content != nil {
 				w.references[content.Span] = reference{n, content}
 			}
 		})
@@ -68,8 +69,9 @@ func (t *tidier) writerFor(cells []*cell) writer {
 	return w
 }
 
-// fileOf returns the file that an `$include` or a `$text` names for all cells, or "".
-func fileOf(img *render.Image, n *node) string {
+// includedFile returns the path of the file that n names with `$include` or `$text`. It returns "" if n is anything
+// else, has further keys, or has a `${NAME}` in the path.
+func includedFile(img *render.Image, n *node) string {
 	name := cmp.Or(n.Get(directives.KeyInclude), n.Get(directives.KeyText))
 	if name == nil || len(n.Entries) > 1 || name.Has(yamltree.HasTemplate) {
 		return ""
@@ -87,10 +89,10 @@ func walk(n *node, visit func(*node)) {
 // not change.
 func (t *tidier) restate(w writer, c *cell, l *layer, trees placement.Trees, goal *node) {
 	config := w.rewrite(subtree{
-		written: t.section(l, trees, "config"), result: t.upTo(c, l, trees), goal: goal,
+		written: t.writtenAt(l, trees, "config"), result: t.resultAfter(c, l, trees), goal: goal,
 		inheritedBefore: t.inherited(c, l, nil), inheritedNow: t.inherited(c, l, trees),
 	})
-	t.put(l, trees, config, "config")
+	t.setWritten(l, trees, config, "config")
 }
 
 // isMap reports whether n is a map of data, not of directives.
@@ -107,10 +109,11 @@ func (w writer) rewrite(s subtree) *node {
 	case s.isMergedByKey():
 		// A map such as `os:`. Each key is a subtree of its own.
 		return w.rewriteEntries(s)
-	case reachesGoal && len(handwork(s.written)) > 0:
+	case reachesGoal && len(manualDirectives(s.written)) > 0:
 		// A person chose this form, as in `storage: { $include: ab.yaml }`, and it is still right.
 		return s.written
-	case reachesGoal && directives.Displaces(s.written) && s.inheritedNow != nil && !yamltree.Equal(s.inheritedNow, s.goal):
+	case reachesGoal && directives.Displaces(s.written) && s.inheritedNow != nil &&
+		!yamltree.Equal(s.inheritedNow, s.goal):
 		// `hostname: { $set: b }` is still needed, because the layer inherits `hostname: a`.
 		return s.written
 	case s.written == nil:
@@ -143,7 +146,7 @@ func (s subtree) isMergedByKey() bool {
 		return false
 	}
 	return len(s.at) == 0 ||
-		isMap(s.result) && !isWhole(s.at, s.goal) && (s.result.Size() == 1 || !isWhole(s.at, s.result))
+		isMap(s.result) && !isAtomic(s.at, s.goal) && (s.result.Size() == 1 || !isAtomic(s.at, s.result))
 }
 
 // rewriteEntries is rewrite for a map. Written keys keep their order, and `$use` stays first.
@@ -184,15 +187,16 @@ func (w writer) shortestForm(inherited, goal *node) *node {
 	case goal == nil: // hostname: $unset
 		return yamledit.Value(directives.KeyUnset)
 	case inherited == nil || inherited.Kind == yamltree.Scalar && w.defaults[inherited.Span]: // hostname: b
-		return w.folded(goal)
+		return w.withReferences(goal)
 	case goal.Kind == yamltree.List && inherited.Kind == yamltree.List: // install: { $remove: [nano] }
-		return w.folded(cmp.Or(w.listEdit(inherited, goal), spell.Directive(directives.KeyReplace, goal)))
+		return w.withReferences(cmp.Or(w.listEdit(inherited, goal), spell.Directive(directives.KeyReplace, goal)))
 	}
-	return spell.Directive(directives.KeySet, w.folded(goal)) // hostname: { $set: b }
+	return spell.Directive(directives.KeySet, w.withReferences(goal)) // hostname: { $set: b }
 }
 
-// folded returns a value with references in place of the files that they stand for.
-func (w writer) folded(value *node) *node {
+// withReferences returns value with all content that came from a file replaced by the `$include` or `$text` that loads
+// it.
+func (w writer) withReferences(value *node) *node {
 	return yamledit.Transform(value, func(n *node) *node {
 		if r, ok := w.references[n.Span]; ok && (n.Kind == yamltree.Scalar || yamltree.Equal(n, r.content)) {
 			return r.written

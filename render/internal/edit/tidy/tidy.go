@@ -1,4 +1,4 @@
-// Package tidy absorbs edits so that a fragment says what its variant has.
+// Package tidy absorbs edits so that a fragment lists what its variant has, not what it overrides.
 //
 // Package placement makes each change with the fewest lines, which often is an override. Many of those make sources
 // that nobody can read. So this package does some work before it, and some after:
@@ -6,13 +6,13 @@
 //	layouts.go  keeps disk layouts whole: another value is a param, other partitions are another file
 //	            (params.go, layoutfiles.go)
 //	variant.go  writes the fragment of a new variant at once, by restate.go
-//	parts.go    lets a variant use a part that it has, and leave one that it mostly takes back
+//	parts.go    lets a variant use a part that it has, and inline one that it mostly overrides
 //	lists.go    edits an inherited list instead of replacing it
 //	barriers.go reports the overrides that still hide an inherited list
-//	move.go     moves a value down that many cells take back, and one up that all have
-//	dead.go     removes overrides that do nothing
+//	move.go     moves a value down that many cells override, and one up that all have
+//	redundant.go     removes overrides that do nothing
 //	removed.go  does the same after cells are removed
-//	comments.go lets the comments follow
+//	comments.go moves comments with their values
 //
 // It looks only at the values that the edits touch (facts.go). Each step is a proposal that the draft checks by
 // merging, and none is needed for the right data: where a step fails, the override stays. For a new variant no step
@@ -44,16 +44,17 @@ type tidier struct {
 
 	set   *changeset.Set
 	isNew map[*cell]bool
-	// before has the config and the params that each edited cell had.
+	// before has the config, with its names not filled in, and the params that each edited cell had at the start.
 	before map[*cell][2]*node
 	// gained and lost have the facts of the edited cells that the run has changed.
 	gained, lost map[*cell]facts
-	// touched has the paths in a layer at which an override may have become idle.
+	// touched has the paths in a layer, such as config.os.hostname, at which an override may have become redundant.
+	// Each key is the path as a string.
 	touched map[string]yamltree.Path
 	// maybeUnusedParams are the params that a cell used before the edit, and may no longer need.
 	maybeUnusedParams map[*cell][]string
-	// written has the fragments of the new cells.
-	written map[*cell]*layer
+	// newFragments has the fragments of the new cells.
+	newFragments map[*cell]*layer
 	// moved has the files that values have moved from or to.
 	moved map[string]bool
 }
@@ -66,12 +67,13 @@ type Earlier struct {
 	Removed []*render.Cell
 }
 
-// Reach edits a draft until each cell has its config. The cells that wait are new.
+// Reach edits d until each cell has its goal config, and then simplifies the sources. It treats deferred cells as new
+// variants, and returns the new overrides that hide an inherited list.
 func Reach(ctx context.Context, set *changeset.Set, d *placement.Draft, earlier Earlier) ([]Barrier, error) {
 	t := &tidier{
 		Draft: d, set: set, isNew: map[*cell]bool{}, gained: map[*cell]facts{}, lost: map[*cell]facts{},
 		touched: map[string]yamltree.Path{}, maybeUnusedParams: map[*cell][]string{}, moved: map[string]bool{},
-		written: map[*cell]*layer{}, before: map[*cell][2]*node{},
+		newFragments: map[*cell]*layer{}, before: map[*cell][2]*node{},
 	}
 	var edited, added []*cell
 	for _, c := range d.Cells {
@@ -90,11 +92,11 @@ func Reach(ctx context.Context, set *changeset.Set, d *placement.Draft, earlier 
 		return nil, err
 	}
 	t.cleanUp(ctx, edited, earlier.Touched)
-	t.cleanUpAfter(earlier.Removed)
-	for c, l := range t.written {
-		t.giveComments(c, l.File)
+	t.cleanUpAfterRemoval(earlier.Removed)
+	for c, l := range t.newFragments {
+		t.copyConfigComments(c, l.File)
 	}
-	return t.barriers(slices.Concat(edited, added)), ctx.Err()
+	return t.newBarriers(slices.Concat(edited, added)), ctx.Err()
 }
 
 // cleanUp makes the sources plainer where the configs of some cells have changed, and at the touched paths.
@@ -108,9 +110,9 @@ func (t *tidier) cleanUp(ctx context.Context, edited []*cell, touched []yamltree
 	for _, c := range edited {
 		t.noteChanges(c, t.before[c][0], t.before[c][1])
 	}
-	carry := t.holdComments(t.near(edited))
+	carry := t.trackComments(t.affectedLayers(edited))
 	for _, pass := range []func([]*cell){
-		t.dropDead, t.editLists, t.leaveParts, t.moveDown, t.moveUp, t.dropNewOverridden, t.dropDead,
+		t.dropRedundant, t.editLists, t.inlineParts, t.moveDown, t.moveUp, t.dropNewOverridden, t.dropRedundant,
 	} {
 		if ctx.Err() == nil {
 			pass(edited)
@@ -119,7 +121,8 @@ func (t *tidier) cleanUp(ctx context.Context, edited []*cell, touched []yamltree
 	carry()
 }
 
-// noteChanges notes in what a cell differs from the config and the params that it had.
+// noteChanges compares c with its previous config and params. It records the facts that c has gained and lost, the
+// touched paths, and the params that may now be unused.
 func (t *tidier) noteChanges(c *cell, oldRaw, oldParams *node) {
 	raw, _, params := t.Current(c)
 	old, now, names := factsOf(oldRaw), factsOf(raw), namesIn(raw)
@@ -146,7 +149,8 @@ func (t *tidier) noteChanges(c *cell, oldRaw, oldParams *node) {
 
 func (t *tidier) touch(at yamltree.Path) { t.touched[at.String()] = at }
 
-func (t *tidier) raw(c *cell) *node {
+// rawConfig returns the current config of c before its names are filled in.
+func (t *tidier) rawConfig(c *cell) *node {
 	raw, _, _ := t.Current(c)
 	return raw
 }

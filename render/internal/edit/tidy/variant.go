@@ -15,9 +15,9 @@ import (
 func (t *tidier) addVariants(ctx context.Context, added []*cell, touched []yamltree.Path) error {
 	isNew := func(c *cell) bool { return t.isNew[c] }
 	for _, c := range added {
-		t.before[c] = [2]*node{t.raw(c)}
+		t.before[c] = [2]*node{t.rawConfig(c)}
 		var err error
-		t.Confined(isNew, func() { err = t.writeVariant(ctx, c) })
+		t.ConfineToNewCells(isNew, func() { err = t.writeVariant(ctx, c) })
 		if err != nil {
 			err = t.Reach(ctx) // the value of a feature, for example, must first become a `$default`
 		}
@@ -25,43 +25,43 @@ func (t *tidier) addVariants(ctx context.Context, added []*cell, touched []yamlt
 			return err
 		}
 	}
-	t.Confined(isNew, func() { t.cleanUp(ctx, added, touched) })
+	t.ConfineToNewCells(isNew, func() { t.cleanUp(ctx, added, touched) })
 	return nil
 }
 
-// writeVariant gives a new cell a fragment with all that it has and does not inherit.
+// writeVariant writes all that the new cell c needs and does not inherit into a fragment of its own.
 func (t *tidier) writeVariant(ctx context.Context, c *cell) error {
 	for _, l := range filter(c.Layers, func(l *layer) bool { return len(l.Cells) == 1 }) {
-		t.maybeUnusedParams[c] = append(t.maybeUnusedParams[c], t.section(l, nil, "params").Keys()...) // they were copied
+		t.maybeUnusedParams[c] = append(t.maybeUnusedParams[c], t.writtenAt(l, nil, "params").Keys()...) // they were copied
 	}
-	own := t.own(c, t.lastWith(c, "config"))
+	own := t.exclusiveLayer(c, t.lastLayerWith(c, "config"))
 	t.reuseParts(c, own)
 	t.changeLayouts([]*cell{c})
 	if err := t.Admit(ctx, c); err != nil {
 		return err
 	}
-	own, trees := t.own(c, t.lastWith(c, "config")), placement.Trees{}
-	want := withInheritedItems(t.Written(c), t.upTo(c, own, nil))
+	own, trees := t.exclusiveLayer(c, t.lastLayerWith(c, "config")), placement.Trees{}
+	want := withInheritedItems(t.GoalAsSource(c), t.resultAfter(c, own, nil))
 	if raw, filled := t.layout(c); ic.IsLayout(raw) {
-		if _, isAlike := differences(nil, filled, wantedLayout(c)); isAlike { // placement overrides single values
+		if _, isAlike := scalarDiffs(nil, filled, wantedLayout(c)); isAlike { // placement overrides single values
 			want = yamledit.With(want, yamledit.Keys(ic.LayoutKey), raw)
 		}
 	}
-	if later := factsOf(t.raw(c)).minus(factsOf(t.upTo(c, own, nil))); len(later) > 0 { // of features
-		isLater := later.has()
-		want = sift(want, func(f fact) bool { return !isLater(f) })
+	if later := factsOf(t.rawConfig(c)).minus(factsOf(t.resultAfter(c, own, nil))); len(later) > 0 { // of features
+		isLater := later.containsFunc()
+		want = filterFacts(want, func(f fact) bool { return !isLater(f) })
 	}
-	if !want.Has(yamltree.HasDirective) { // placement says why it cannot be
+	if !want.Has(yamltree.HasDirective) { // otherwise placement reports that a config cannot have directives
 		t.restate(t.writerFor([]*cell{c}), c, own, trees, want)
-		if t.Take(placement.Step{Trees: trees, Cells: []*cell{c}, Changes: true, Says: "the new config"}) {
-			t.written[c] = own
+		if t.Apply(placement.Step{Trees: trees, Cells: []*cell{c}, Changes: true, Says: "the new config"}) {
+			t.newFragments[c] = own
 		}
 	}
 	return t.Reach(ctx)
 }
 
-// withInheritedItems returns a wanted config in which each changed item with a name is still the inherited one.
-// Placement then merges the change onto that item, where a copy would miss later edits of it.
+// withInheritedItems returns want with each changed list item that has an ID replaced by its inherited version. Package
+// placement then writes the change as a `$merge` onto that item; a full copy would miss later edits of it.
 func withInheritedItems(want, inherited *node) *node {
 	if inherited == nil {
 		return want

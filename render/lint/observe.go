@@ -88,7 +88,8 @@ func precedenceMatters(all []*facts) bool {
 	var lastSet *directives.Layer
 	for _, f := range all {
 		layer := f.contribution.Layer
-		if f.isDefault && len(all) > 1 || forced && f.displaces || f.setsScalar && lastSet != nil && lastSet.Rank == layer.Rank {
+		if f.isDefault && len(all) > 1 || forced && f.displaces ||
+			f.setsScalar && lastSet != nil && lastSet.Rank == layer.Rank {
 			return true
 		}
 		forced = forced || f.forces

@@ -14,9 +14,9 @@ import (
 	"tailor/render/internal/edit/spell"
 )
 
-// near returns the layers that edits can have affected: those of the edited images, and of the images that include one
-// of their files.
-func (t *tidier) near(edited []*cell) []*layer {
+// affectedLayers returns the layers that edits can have affected: those of the edited images, and of the images that
+// include one of their files.
+func (t *tidier) affectedLayers(edited []*cell) []*layer {
 	files, isNear := map[string]bool{}, map[*render.Image]bool{}
 	for _, c := range edited {
 		if img := c.Cell.Image; !isNear[img] {
@@ -35,26 +35,28 @@ func (t *tidier) near(edited []*cell) []*layer {
 	}))
 }
 
-// dropDead removes the overrides at touched paths that change no config, and the params that nothing reads any more.
-func (t *tidier) dropDead(edited []*cell) {
+// dropRedundant removes the overrides at touched paths that change no config, and the params that nothing reads any
+// more.
+func (t *tidier) dropRedundant(edited []*cell) {
 	touched := slices.Sorted(maps.Keys(t.touched))
-	for _, l := range t.near(edited) {
+	for _, l := range t.affectedLayers(edited) {
 		t.dropOverrides(l, touched)
 	}
 	t.dropParams(edited)
 }
 
-// dropOverrides removes the overrides of a layer at some touched paths that change no config.
+// dropOverrides removes the overrides of l that change no config. It looks only at touched, which are keys of
+// t.touched.
 func (t *tidier) dropOverrides(l *layer, touched []string) {
 	tried := map[*node]bool{nil: true}
 	for _, name := range touched {
-		at, n := l.At, t.section(l, nil)
+		at, n := l.At, t.writtenAt(l, nil)
 		for _, step := range t.touched[name] {
 			if isMap(n) {
 				at, n = at.Key(step.Key), n.Get(step.Key)
 			}
 		}
-		if !tried[n] && (countOverrides(n) > 0 || directives.IsDirective(n) || t.repeats(l, at)) {
+		if !tried[n] && (countOverrides(n) > 0 || directives.IsDirective(n) || t.repeatsEarlierLayer(l, at)) {
 			tried[n] = true
 			t.simplify(l, at)
 		}
@@ -63,19 +65,19 @@ func (t *tidier) dropOverrides(l *layer, touched []string) {
 
 // dropNewOverridden calls dropOverridden for the fragments that this run has created.
 func (t *tidier) dropNewOverridden(edited []*cell) {
-	for _, l := range filter(t.near(edited), func(l *layer) bool { return t.Original(l.File) == nil }) {
+	for _, l := range filter(t.affectedLayers(edited), func(l *layer) bool { return t.Original(l.File) == nil }) {
 		t.dropOverridden(l)
 	}
 }
 
 // dropOverridden removes the config of a fragment if each of its cells overrides all of it, and then those overrides.
 func (t *tidier) dropOverridden(l *layer) {
-	config, trees := t.section(l, nil, "config"), placement.Trees{}
-	if config == nil || slices.ContainsFunc(l.Cells, func(c *cell) bool { return t.lastWith(c, "config") == l }) {
+	config, trees := t.writtenAt(l, nil, "config"), placement.Trees{}
+	if config == nil || slices.ContainsFunc(l.Cells, func(c *cell) bool { return t.lastLayerWith(c, "config") == l }) {
 		return
 	}
-	t.put(l, trees, nil, "config")
-	if t.Take(placement.Step{Trees: trees, Cells: l.Cells, Says: "values that every cell overrides"}) {
+	t.setWritten(l, trees, nil, "config")
+	if t.Apply(placement.Step{Trees: trees, Cells: l.Cells, Says: "values that every cell overrides"}) {
 		t.touchAll(yamledit.Keys("config"), config)
 		for _, later := range layersOf(l.Cells) {
 			t.dropOverrides(later, slices.Sorted(maps.Keys(t.touched)))
@@ -83,27 +85,29 @@ func (t *tidier) dropOverridden(l *layer) {
 	}
 }
 
-// dropParams removes the spare params of edited cells that no cell needs, and no fragment without cells names.
+// dropParams removes the maybeUnusedParams of the edited cells, unless a cell still needs one or a fragment that
+// applies to no cell uses it.
 func (t *tidier) dropParams(edited []*cell) {
 	idle := map[*render.Image][]string{}
 	for _, c := range edited {
 		img := c.Cell.Image
 		if _, known := idle[img]; !known && len(t.maybeUnusedParams[c]) > 0 {
-			idle[img] = idleNames(img)
+			idle[img] = namesInIdleFragments(img)
 		}
 		for _, l := range layersOf([]*cell{c}) {
 			for _, name := range t.maybeUnusedParams[c] {
-				if trees := (placement.Trees{}); t.section(l, nil, "params", name) != nil && !slices.Contains(idle[img], name) {
-					t.put(l, trees, nil, "params", name)
-					t.Take(placement.Step{Trees: trees, Cells: l.Cells})
+				if trees := (placement.Trees{}); t.writtenAt(l, nil, "params", name) != nil && !slices.Contains(idle[img], name) {
+					t.setWritten(l, trees, nil, "params", name)
+					t.Apply(placement.Step{Trees: trees, Cells: l.Cells})
 				}
 			}
 		}
 	}
 }
 
-// idleNames returns the names in the fragments that no cell of an image has, such as those of a feature that is off.
-func idleNames(img *render.Image) (names []string) {
+// namesInIdleFragments returns the names used by the fragments that apply to no cell of img, such as that of a feature
+// that is off.
+func namesInIdleFragments(img *render.Image) (names []string) {
 	isIdle := map[string]bool{}
 	for _, f := range img.Fragments {
 		isIdle[path.Join(img.Dir, f.Path)] = !slices.ContainsFunc(img.Cells, f.Matches)
@@ -116,20 +120,20 @@ func idleNames(img *render.Image) (names []string) {
 	return names
 }
 
-// simplify removes the idle overrides in the value at a path of a layer's file. If the value inherits nothing, it
-// becomes plain.
+// simplify removes the redundant overrides in the value at a path of the file of l. If nothing is inherited there, it
+// also unwraps a lone `$set`, `$replace` or `$prepend`.
 func (t *tidier) simplify(l *layer, at yamltree.Path) {
 	inConfig := at[len(l.At)+1:]
 	take := func(root *node) {
 		step := placement.Step{Trees: placement.Trees{l.File: root}, Cells: l.Cells}
 		step.Says = cmp.Or(inConfig.String(), at.String()) + ": no override needed"
-		t.Take(step)
+		t.Apply(step)
 	}
 	var inherited *node
 	if at[len(l.At)].Key == "config" {
 		inherited = t.inherited(l.Cells[0], l, nil).At(inConfig)
 	}
-	for _, suspect := range suspects(t.Tree(l.File).At(at), inherited) {
+	for _, suspect := range removalCandidates(t.Tree(l.File).At(at), inherited) {
 		if below, ok := yamledit.PathOf(t.Tree(l.File).At(at), suspect.Span); ok {
 			take(spell.Without(t.Tree(l.File), slices.Concat(at, below)))
 		}
@@ -143,8 +147,9 @@ func (t *tidier) simplify(l *layer, at yamltree.Path) {
 	}
 }
 
-// suspects returns the overrides in a value that may be idle, the outer ones first.
-func suspects(value, inherited *node) (all []*node) {
+// removalCandidates returns the parts of value that may be redundant, the outer ones first: overrides, items of a
+// `$remove`, and value itself if it is a scalar.
+func removalCandidates(value, inherited *node) (all []*node) {
 	finder := directives.NewFinder(inherited.List())
 	walk(value, func(n *node) {
 		if directives.Displaces(n) || n == value && n.Kind == yamltree.Scalar {
@@ -162,9 +167,10 @@ func suspects(value, inherited *node) (all []*node) {
 	return all
 }
 
-// repeats reports whether a layer has a plain scalar that an earlier one has too. Over a `$default` it says more,
-// unless it is a param and all cells have come to that value.
-func (t *tidier) repeats(l *layer, at yamltree.Path) bool {
+// repeatsEarlierLayer reports whether the value at a path of the file of l is a plain scalar that an earlier layer has
+// too. Repeating a `$default` raises its priority, so that counts only for a param that has this value in all cells of
+// the earlier layer.
+func (t *tidier) repeatsEarlierLayer(l *layer, at yamltree.Path) bool {
 	n, all := t.Tree(l.File).At(at), l.Cells[0].Layers
 	return n.Kind == yamltree.Scalar && slices.ContainsFunc(all[:slices.Index(all, l)], func(earlier *layer) bool {
 		in := at[len(l.At):]
@@ -172,7 +178,7 @@ func (t *tidier) repeats(l *layer, at yamltree.Path) bool {
 			_, _, params := t.Current(c)
 			return !yamltree.Equal(n, params.At(in[1:]))
 		}
-		said := t.section(earlier, nil).At(in)
+		said := t.writtenAt(earlier, nil).At(in)
 		return yamltree.Equal(n, said) || in[0].Key == "params" && yamltree.Equal(n, said.Get(directives.KeyDefault)) &&
 			!slices.ContainsFunc(earlier.Cells, differs)
 	})

@@ -13,11 +13,12 @@ import (
 	"tailor/render/internal/edit/spell"
 )
 
-// dropMisfits removes from fragments what no longer merges, now that they have other cells or another order: an
-// `$insert` before its anchor is there, for example. The cells that need these values get them back as changes.
-func (r *run) dropMisfits(ctx context.Context) error {
+// dropUnmergeable removes from fragments the values that fail to merge because the fragments apply to other cells or in
+// another order, such as an `$insert` that comes before its anchor. The cells that need these values get them back when
+// the changes are placed.
+func (r *run) dropUnmergeable(ctx context.Context) error {
 	for r.before.err == nil {
-		at, changed := misfit(r.now.faults), false
+		at, changed := firstMergeError(r.now.faults), false
 		if at.IsZero() {
 			break
 		}
@@ -43,11 +44,12 @@ func (r *run) dropMisfits(ctx context.Context) error {
 	return nil
 }
 
-// misfit returns a place in a fragment of the first error that depends on other layers, or the zero Span.
-func misfit(faults []diag.Diagnostic) source.Span {
+// firstMergeError returns the location, in a fragment, of the first error that depends on other layers, or the zero
+// Span.
+func firstMergeError(faults []diag.Diagnostic) source.Span {
 	codes := []diag.Code{
 		directives.CodeConflict, directives.CodeAnchor, directives.CodeItemPosition,
-		directives.CodeDirectiveValue, // of a `$sort` that now meets a map
+		directives.CodeDirectiveValue, // for a `$sort` that is applied to a map
 	}
 	for _, d := range faults {
 		for _, l := range d.Labels {

@@ -34,7 +34,9 @@ type renderedImage struct {
 }
 
 func newProducerIndex(f *finder) *producerIndex {
-	m := &producerIndex{finder: f, byPath: map[[2]string][]*render.Rendering{}, rendered: map[*render.Image]*renderedImage{}}
+	m := &producerIndex{
+		finder: f, byPath: map[[2]string][]*render.Rendering{}, rendered: map[*render.Image]*renderedImage{},
+	}
 	m.cachedOutputs = sync.OnceValue(m.outputNames)
 	return m
 }

@@ -34,7 +34,9 @@ func orderKeysLike(n, like *yamltree.Node) *yamltree.Node {
 			if e.New == nil {
 				entries = append(entries, n.Entries[n.Index(e.Key)])
 			} else if e.Old != nil {
-				entries = append(entries, yamltree.Entry{Key: like.Entries[like.Index(e.Key)].Key, Value: orderKeysLike(e.Old, e.New)})
+				entries = append(entries, yamltree.Entry{
+					Key: like.Entries[like.Index(e.Key)].Key, Value: orderKeysLike(e.Old, e.New),
+				})
 			}
 		}
 		return yamltree.NewMap(entries, n.Span)

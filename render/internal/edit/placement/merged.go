@@ -12,25 +12,27 @@ import (
 	"tailor/render"
 )
 
-// view is what the trees of a draft give for a cell.
-type view struct {
+// mergedCell is the result of merging the layers of a cell from the trees of a draft.
+type mergedCell struct {
 	config, raw *yamltree.Node    // with names filled in, and before that
 	setup       [6]*yamltree.Node // the names of the config and the image, and the other sections: no edit may change them
 	names       *directives.Names
-	included    map[source.Span]string // files, by the places of their paths
+	included    map[source.Span]string // the included files, by the span of the path that names each
 	faults      int
 }
 
-func (d *Draft) viewOf(c *Cell) *view {
-	if c.view == nil {
-		c.view = d.evaluate(c, c.Layers, nil)
+// mergedOf returns the current merge of c, which it computes on first use.
+func (d *Draft) mergedOf(c *Cell) *mergedCell {
+	if c.merged == nil {
+		c.merged = d.evaluate(c, c.Layers, nil)
 	}
-	return c.view
+	return c.merged
 }
 
-// evaluate merges a cell, with other trees for some files. Opening the workspace for each edit would take too long.
-func (d *Draft) evaluate(c *Cell, some []*Layer, trees Trees) *view {
-	v := &view{included: map[source.Span]string{}}
+// evaluate merges a subset of the layers of c, with trees in place of the draft's trees of those files. Opening the
+// workspace for each edit would take too long.
+func (d *Draft) evaluate(c *Cell, subset []*Layer, trees Trees) *mergedCell {
+	v := &mergedCell{included: map[source.Span]string{}}
 	includer := directives.Includer{
 		Load: func(directive string, n *yamltree.Node) (string, *yamltree.Node, []diag.Diagnostic) {
 			name := path.Join(c.image.Dir, n.Value)
@@ -38,11 +40,12 @@ func (d *Draft) evaluate(c *Cell, some []*Layer, trees Trees) *view {
 			return name, cmp.Or(trees[name], d.file(name, directive == directives.KeyText).root), nil
 		},
 	}
-	layers := make([]*render.Layer, len(some))
-	for i, l := range some {
+	layers := make([]*render.Layer, len(subset))
+	for i, l := range subset {
 		root := cmp.Or(trees[l.File], d.Tree(l.File)).At(l.At)
-		if l.prepared == nil || l.from != root || len(l.prepared.Includes) > 0 { // an edit may change what it includes
-			l.prepared, l.from = c.Cell.TrialLayer(root, l.rank, &includer), root
+		// an edit may change what it includes
+		if l.prepared == nil || l.preparedFrom != root || len(l.prepared.Includes) > 0 {
+			l.prepared, l.preparedFrom = c.Cell.TrialLayer(root, l.rank, &includer), root
 		}
 		layers[i] = l.prepared
 	}
