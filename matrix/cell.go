@@ -42,7 +42,9 @@ func (c Cell) MarshalJSON() ([]byte, error) {
 		if i > 0 {
 			out = append(out, ',')
 		}
-		out = append(out, `"`+p.Axis+`":"`+p.Value+`"`...) // names and values are letters, digits, dots and dashes
+		// Names and values are letters, digits, dots and dashes, so they need no escapes.
+		out = append(append(append(out, '"'), p.Axis...), `":"`...)
+		out = append(append(out, p.Value...), '"')
 	}
 	return append(out, '}'), nil
 }

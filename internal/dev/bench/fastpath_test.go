@@ -15,11 +15,21 @@ type workload struct {
 	files         map[string]string // appended to those of the workspace
 }
 
-const boards = "name: a\nmatrix:\n  e: [p, q, r, s]\n  board:\n    - b#\n"
+const (
+	boards = "name: a\nmatrix:\n  e: [p, q, r, s]\n  board:\n    - b#\n"
+	cube   = "name: a\nmatrix:\n  x:\n    - v#\n  y:\n    - v#\n  z:\n    - v#\n"
+)
 
 // workloads each name their fast path. [BenchmarkAgain] shows output.comparison.matchesPrevious and
-// output.configReader.isUpToDate, and [BenchmarkValidate] shows cli.tuneGC and lint.twins.
+// output.configReader.isUpToDate, and [BenchmarkValidate] shows cli.tuneGC and lint.itemClass.
 var workloads = []workload{
+	// render.plainParamLayers
+	{"params", "validate -s x=v0", 0, 32, map[string]string{
+		"image.yaml":   cube + "config: { os: { l: ['${a}-${b}', '${c}-${d}', '${e}-${f}'] } }\n",
+		"by-x/v#.yaml": "params: { a: a#, b: b# }\n",
+		"by-y/v#.yaml": "params: { c: c#, d: d# }\n",
+		"by-z/v#.yaml": "params: { e: e#, f: f# }\n",
+	}},
 	// bundle.searchResult.changedPaths
 	{"directory", "diff --from ../old", 256, 2_000, map[string]string{
 		"gizmo/image.yaml": "assets: [tree]\n", "gizmo/tree/f#": "#\n", "gizmo/tree/release": "VERSION\n",
