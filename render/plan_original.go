@@ -48,7 +48,7 @@ func originalOrder(a, b *Layer) int {
 func (c *Cell) orderSensitiveLayers(m *directives.Merger, phase int) (first, second *Layer) {
 	ours, _ := m.Merge(c.phaseLayers(phase))
 	differs := func(layers []*Layer) bool {
-		theirs, found := m.Merge((&Cell{Image: c.Image, Layers: layers}).phaseLayers(phase))
+		theirs, found := m.Merge((&Cell{Image: c.Image, Layers: layers, overrides: c.overrides}).phaseLayers(phase))
 		return len(found) == 0 && !yamltree.Equal(ours, theirs)
 	}
 	if !differs(slices.SortedStableFunc(slices.Values(c.Layers), originalOrder)) {

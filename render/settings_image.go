@@ -111,7 +111,8 @@ func (w *Workspace) addImage(n *yamltree.Node, file *source.File, dir string) {
 	if w.cellCount <= maxCells && !hasError(f.diags) {
 		f.decodeSelectors(n, img)
 		if w.cellCount += img.cellCount; w.cellCount > maxCells {
-			f.failAt(matrix.CodeTooManyCells, n.Entries[n.Index("matrix")].Key.Span,
+			key := n.Entries[max(0, n.Index("matrix"))].Key // an image without a matrix has one cell
+			f.failAt(matrix.CodeTooManyCells, key.Span,
 				fmt.Sprintf("with this matrix the workspace has more than %d cells", maxCells),
 				"remove values, add selectors, or split the workspace")
 		}
