@@ -204,7 +204,7 @@ linters:
         text: "only the edges write|does not read the environment|knows no time"
       # A workspace carries the context of its run, because its exported methods cannot get another parameter.
       - linters: [contextcheck]
-        text: "->(each|check|members)` should pass"
+        text: "->(parallelEach|runChecks|memberDirs)` should pass"
       # Programs know their process and print.
       - path: ^(main\.go$|internal/dev/release/|\.ci/ic/keys/)
         linters: [forbidigo]

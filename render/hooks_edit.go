@@ -44,7 +44,7 @@ func (w *Workspace) CanAdd(name Arg) (unnamed Document, _ []diag.Diagnostic) {
 	if len(f.diags) > 0 {
 		return unnamed, f.diags
 	}
-	doc := w.files.load(w.marker)
+	doc := w.load(w.marker)
 	root, _ := doc.parse()
 	images := root.Get("images")
 	var ignored faults // Open already reported the faults of these lists

@@ -81,7 +81,7 @@ func (w *Workspace) readSchema(name Arg) (*yamltree.Node, []diag.Diagnostic) {
 		return nil, []diag.Diagnostic{diag.New(code, name.Span, message, help)}
 	}
 	file := schemaPath(name)
-	doc := w.files.load(file)
+	doc := w.load(file)
 	switch {
 	case Escapes(doc.err) || path.IsAbs(name.Value) || strings.Contains(name.Value, "://"):
 		return fail(configschema.CodeNotFound, "the schema `"+name.Value+"` is outside the workspace",

@@ -101,7 +101,7 @@ func readFault(name string, err error) diag.Diagnostic {
 
 // loadYAML reads and parses the file at name, a path from the root, and reports its faults. ok is false after an error.
 func (w *Workspace) loadYAML(name string) (root *yamltree.Node, file *source.File, ok bool) {
-	doc := w.files.load(name)
+	doc := w.load(name)
 	if doc.err != nil {
 		w.report.Add(readFault(name, doc.err))
 		return nil, doc.file, false

@@ -67,7 +67,8 @@ func (r *run) absorb(o AbsorbOptions) error {
 	if _, err := r.renderExport(o, result); err != nil {
 		return err
 	}
-	if r.report.Add(checkUnmodified(choice.Files)...); r.failed() {
+	r.report.Add(checkUnmodified(choice.Files)...)
+	if r.failed() {
 		return errReported
 	}
 	r.suggestForRemaining(o, choice)

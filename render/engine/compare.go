@@ -45,7 +45,8 @@ func (r *run) diff(c CompareOptions) (*diff.Result, error) {
 		return nil, err
 	}
 	if c.Public && !result.None() {
-		if r.comparison.WarnOfIgnored(r.ctx, "this diff"); r.failed() {
+		r.comparison.WarnOfIgnored(r.ctx, "this diff")
+		if r.failed() {
 			return nil, errReported
 		}
 	}

@@ -38,7 +38,8 @@ func (r *run) refuseSet() {
 
 // beginEdit rejects --set, finds the workspace of the options, and calls beginEditAt.
 func (r *run) beginEdit(dryRun bool) error {
-	if r.refuseSet(); r.failed() {
+	r.refuseSet()
+	if r.failed() {
 		return errReported
 	}
 	place, err := load.FindAround(r.Workspace, &r.printer)

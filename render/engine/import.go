@@ -96,7 +96,8 @@ func (r *run) recordImport(im *adopt.Import) error {
 	r.atEnd(b.Close)
 	r.want = output.Want{Bundle: b, Dir: o.OutputDir, Command: string(layout.Export), Record: true}
 	r.startReview(w, o, exported.ForRecord)
-	if r.findChanges(true); r.ctx.Err() != nil || len(r.objections) > 0 {
+	r.findChanges(true)
+	if r.ctx.Err() != nil || len(r.objections) > 0 {
 		return r.ctx.Err()
 	}
 	if err := r.applyChanges(); err != nil {

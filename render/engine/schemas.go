@@ -30,7 +30,8 @@ func (r *run) writeSchemas() error {
 	}
 	defer w.Close()
 	texts, found := w.EditorSchemas()
-	if r.report.Add(found...); r.failed() {
+	r.report.Add(found...)
+	if r.failed() {
 		return nil
 	}
 	if faults.HasErrors() {

@@ -41,7 +41,8 @@ func (r *run) validate(v ValidateOptions) ([]ImageInfo, error) {
 	if err := runSteps(r.merge, r.check, r.findFiles); err != nil {
 		return nil, err
 	}
-	if warnOfCalls(r.bundle, &r.report); hasChecker && !r.failed() {
+	warnOfCalls(r.bundle, &r.report)
+	if hasChecker && !r.failed() {
 		if err := checkwith.Run(r.ctx, r.bundle, checker, v.With.Span, &r.report); err != nil {
 			return nil, err
 		}

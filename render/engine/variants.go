@@ -49,7 +49,8 @@ func (r *run) rename(v VariantOptions, name render.Arg) error {
 	if err != nil {
 		return err
 	}
-	if r.report.Add(axes.CheckRename(img, axis, value, name)...); r.failed() {
+	r.report.Add(axes.CheckRename(img, axis, value, name)...)
+	if r.failed() {
 		return errReported
 	}
 	text, err := absorb.Rename(r.ctx, r.sources, img.Name, matrix.Pair{Axis: axis.Value, Value: value.Value}, name.Value)
@@ -76,7 +77,8 @@ func (r *run) remove(v VariantOptions) error {
 	if err != nil {
 		return err
 	}
-	if r.report.Add(axes.CheckRemove(img, axis, value)...); r.failed() {
+	r.report.Add(axes.CheckRemove(img, axis, value)...)
+	if r.failed() {
 		return errReported
 	}
 	text, err := absorb.Remove(r.ctx, r.sources, img.Name, matrix.Pair{Axis: axis.Value, Value: value.Value})

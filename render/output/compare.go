@@ -80,7 +80,8 @@ func Inspect(ctx context.Context, want Want) *Inspection {
 		return in
 	}
 	in.files = c.wantedFiles()
-	if c.readPreviousManifest(ctx, manifestErr); len(c.faults) > 0 {
+	c.readPreviousManifest(ctx, manifestErr)
+	if len(c.faults) > 0 {
 		in.err = ctx.Err()
 		return in
 	}

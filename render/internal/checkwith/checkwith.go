@@ -71,7 +71,8 @@ func Run(ctx context.Context, b *bundle.Bundle, cmd subprocess.Command, at sourc
 	files := &bundle.Bundle{Configs: b.Configs, Assets: b.Assets, FS: b.FS}
 	want := output.Want{Bundle: files, Dir: dir, Command: string(layout.Render), Full: true}
 	changes, faults, err := output.CompareContext(ctx, want)
-	if report.Add(faults...); err != nil || report.HasErrors() {
+	report.Add(faults...)
+	if err != nil || report.HasErrors() {
 		return err
 	}
 	if err := changes.Apply(ctx, work.Begin(ctx, "writing")); err != nil {

@@ -66,7 +66,8 @@ func (s *Comparison) Diff(ctx context.Context, c Range) (*diff.Result, error) {
 	if w.slugs == 2 && len(s.Selection.Names) == 2 && len(w.sides)+len(s.Selection.Select)+len(s.Selection.Slugs) == 0 {
 		d := s.newSide(c.To, false)
 		err := d.locateAndLoad(ctx)
-		if s.Report.Add(d.selectionFaults.All()...); err != nil || s.Failed() {
+		s.Report.Add(d.selectionFaults.All()...)
+		if err != nil || s.Failed() {
 			return nil, err
 		}
 		return diff.Two(d.Side, s.Selection.Names[0].Value, s.Selection.Names[1].Value), nil
@@ -111,7 +112,8 @@ func (s *Comparison) affectedByFiles(ctx context.Context, w positionalArgs) (*Ef
 	}
 	d := s.newSide(render.Arg{}, false)
 	err := d.locateAndLoad(ctx)
-	if s.Report.Add(w.rewordUnknown(d.selectionFaults.All())...); err != nil || s.Failed() {
+	s.Report.Add(w.rewordUnknown(d.selectionFaults.All())...)
+	if err != nil || s.Failed() {
 		return nil, err
 	}
 	return &Effect{Slugs: diff.Reached(d.Cells, d.Place, w.files), OfFiles: true}, nil

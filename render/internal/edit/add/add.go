@@ -149,7 +149,8 @@ func (a *addition) image(ctx context.Context) error {
 	a.needs(a.w.Marker(), render.CodeNoImages, render.CodeNoMember)
 	list, faults := a.w.CanAdd(name)
 	a.report.Add(problem.ImageInOutputDir(name, cmp.Or(a.w.Settings.OutputDir, layout.DefaultOutput))...)
-	if a.report.Add(faults...); a.report.HasErrors() {
+	a.report.Add(faults...)
+	if a.report.HasErrors() {
 		return nil
 	}
 	var edit *scaffold.Edit
@@ -175,7 +176,8 @@ func (a *addition) image(ctx context.Context) error {
 // fragment adds a fragment to an image.
 func (a *addition) fragment(ctx context.Context, img *render.Image) error {
 	fragment, faults := a.w.NewFragment(img, a.words)
-	if a.report.Add(faults...); a.report.HasErrors() {
+	a.report.Add(faults...)
+	if a.report.HasErrors() {
 		return nil
 	}
 	for _, other := range img.Fragments {

@@ -25,12 +25,14 @@ func (a *addition) axis(ctx context.Context, img *render.Image) error {
 			"did you mean `"+img.Name+"`? For an axis of this name write `tailor add axis "+img.Name+" "+axis.Value+" ...`"))
 		return nil
 	}
-	if a.report.Add(img.CheckAxis(axis, values)...); a.report.HasErrors() {
+	a.report.Add(img.CheckAxis(axis, values)...)
+	if a.report.HasErrors() {
 		return nil
 	}
 	edit := scaffold.Axis(a.w.Definition(img), axis.Value, source.Values(values))
 	_, faults := edit.After()
-	if a.report.Add(faults...); a.report.HasErrors() {
+	a.report.Add(faults...)
+	if a.report.HasErrors() {
 		return nil
 	}
 	before, renewed := slugsOf(a.w, img), img
