@@ -51,6 +51,7 @@ func (c *checker) fail(d diag.Diagnostic) {
 	}
 }
 
+// report creates an error and passes it to fail, which drops it if at is an unresolved include.
 func (c *checker) report(code diag.Code, at source.Span, message, help string) {
 	c.fail(diag.New(code, at, message, help))
 }

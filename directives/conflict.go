@@ -47,6 +47,8 @@ func unorderedFault(at *pathState, from []Contribution) Fault {
 	return f
 }
 
+// conflictMessage returns the message for the conflicting contributions in from: "conflicting values" if they have one
+// shape, and otherwise "conflicting shapes" with a list of the shapes.
 func conflictMessage(at *pathState, from []Contribution) string {
 	name := "`" + at.path + "`"
 	if at.path == "" {

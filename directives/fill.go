@@ -85,7 +85,7 @@ func (f *filler) fillList(n, last *yamltree.Node) *yamltree.Node {
 // fillScalar fills in the string n. It returns last, the cached result, if that is unchanged, and n itself after a
 // fault.
 func (f *filler) fillScalar(n *yamltree.Node, last filledValue) filledValue {
-	if f.paramsOnly && !slices.ContainsFunc(UsedNames(n), f.isParam) {
+	if f.paramsOnly && !slices.ContainsFunc(UsedNames(n), f.hasParam) {
 		return filledValue{node: n}
 	}
 	text, ok := f.fillText(n)

@@ -143,11 +143,13 @@ func (l *list) addPlain(n *yamltree.Node) *diag.Diagnostic {
 	return l.append(n)
 }
 
+// append implements `$append`: it adds the items of n at the end. It always returns nil.
 func (l *list) append(n *yamltree.Node) *diag.Diagnostic {
 	l.items = l.appendItems(l.items, l.operandItems(n))
 	return nil
 }
 
+// prepend implements `$prepend`: it adds the items of n at the start. It always returns nil.
 func (l *list) prepend(n *yamltree.Node) *diag.Diagnostic {
 	l.items = slices.Insert(l.items, 0, l.appendItems(nil, l.operandItems(n))...)
 	l.invalidateCaches()
@@ -180,6 +182,8 @@ func (l *list) sort(n *yamltree.Node) *diag.Diagnostic {
 	return nil
 }
 
+// remove implements `$remove`: it removes every item that matches an item of n, and records it in l.removed. It always
+// returns nil, even if nothing matches.
 func (l *list) remove(n *yamltree.Node) *diag.Diagnostic {
 	positions := l.findAll(l.operandItems(n))
 	if len(positions) == 0 {
@@ -202,8 +206,8 @@ func (l *list) mergeItem(at *pathState, from []Contribution) item {
 	return item{r.node, from[0].Layer, &itemMerge{at, from, r.faults}}
 }
 
-// newItemState makes an item from n, a node of the current contribution, applying the directives in n and the policies
-// for position. The item's node is nil if nothing remains.
+// newItem makes an item from n, a node of the current contribution, applying the directives in n and the policies for
+// position. The item's node is nil if nothing remains.
 func (l *list) newItem(n *yamltree.Node, position int) item {
 	// Most items need no merge. Without this shortcut long lists take twice the time.
 	at, c := l.at.itemState(position), l.contribution(n)
@@ -225,6 +229,7 @@ func (l *list) appendItems(items []item, nodes []*yamltree.Node) []item {
 	return items
 }
 
+// contribution returns n as a contribution of the current layer, with plain priority.
 func (l *list) contribution(n *yamltree.Node) Contribution {
 	return Contribution{Node: n, Layer: l.layer, Priority: Plain}
 }
@@ -264,6 +269,7 @@ func dataKey(n *yamltree.Node) string {
 	return string(yamltree.AppendData(buf[:0], n))
 }
 
+// isMatch reports whether n is a `$match` directive.
 func isMatch(n *yamltree.Node) bool { return IsDirective(n) && n.Entries[0].Key.Name == KeyMatch }
 
 // containsEntries reports whether n has all entries of subset. Nested maps are compared in the same way; all other

@@ -104,7 +104,7 @@ func (f *filler) fillText(n *yamltree.Node) (string, bool) {
 	for _, p := range parts {
 		text, ok := p.Text, true
 		switch {
-		case p.IsName && f.paramsOnly && !f.isParam(p.Text):
+		case p.IsName && f.paramsOnly && !f.hasParam(p.Text):
 			text = unfilledMark + p.Text + "}"
 		case p.IsName:
 			text, ok = f.resolveName(n, p)
@@ -141,7 +141,8 @@ func (f *filler) toTemplate(n *yamltree.Node, text string) string {
 	return strings.ReplaceAll(strings.ReplaceAll(text, "${", "$${"), unfilledMark, "${")
 }
 
-func (n *Names) isParam(name string) bool { return n.Params.Get(name) != nil }
+// hasParam reports whether `params` defines name, even if an axis has the same name.
+func (n *Names) hasParam(name string) bool { return n.Params.Get(name) != nil }
 
 // fail records d. If d has no path, it gets that of the param being filled in, or else the current path.
 func (f *filler) fail(d diag.Diagnostic) {

@@ -16,8 +16,9 @@ type Place struct {
 	value *yamltree.Node
 }
 
-// shouldObserve reports whether Observe is called for p. Paths that only merge plain, non-empty maps are skipped,
-// unless the result is empty or is a list item with several contributions.
+// shouldObserve reports whether Observe is called for p. It is not if all contributions are maps with entries that are
+// simply merged key by key, because the keys are observed themselves. Exceptions are a map that has a `$use` or was
+// partly overridden, an empty result, and a list item with several contributions.
 func (p Place) shouldObserve() bool {
 	return p.value.Size() == 1 || len(p.from) > 1 && strings.HasSuffix(p.at.path, "[*]") ||
 		slices.ContainsFunc(p.from, func(c Contribution) bool {
@@ -69,4 +70,5 @@ func (p Place) Replay(wanted func(Contribution) bool) []Event {
 	return (&history{m: p.m}).replay(p.at, p.from, wanted)
 }
 
+// everyEvent is the filter for [Place.Replay] that accepts every contribution.
 func everyEvent(Contribution) bool { return true }

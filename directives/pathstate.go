@@ -112,6 +112,8 @@ func (p *pathState) itemState(position int) *pathState {
 	return cmp.Or(p.itemsByIndex[position], p.anyItem)
 }
 
+// newItemState creates the state of the list item at position, which may be anyPosition. Its path ends in `[*]` for
+// every position.
 func (p *pathState) newItemState(position int) *pathState {
 	return p.newChild(yamltree.Step{Index: position}, p.nearestKey, p.path+"[*]")
 }

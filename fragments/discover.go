@@ -177,6 +177,7 @@ func isYAML(name string) bool {
 	return layout.IsYAML(ext)
 }
 
+// isYAMLEntry reports whether the name of e satisfies isYAML. e may be a directory.
 func isYAMLEntry(e fs.DirEntry) bool { return isYAML(e.Name()) }
 
 func (d *discovery) reportUnreadable(name string, err error) {
@@ -184,6 +185,7 @@ func (d *discovery) reportUnreadable(name string, err error) {
 		"make it a readable file or directory in the workspace, or remove it")
 }
 
+// warn is like report, but adds a warning.
 func (d *discovery) warn(code diag.Code, name, message, help string) {
 	d.report(code, name, message, help)
 	d.faults[len(d.faults)-1].Severity = diag.Warning

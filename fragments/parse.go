@@ -103,6 +103,7 @@ type parser struct {
 	faults []diag.Diagnostic
 }
 
+// newParser returns a parser for name, a path relative to the directory of img.
 func newParser(img Image, name string) *parser {
 	full := path.Join(img.Dir, name)
 	return &parser{img: img, text: source.NewPath(full), base: len(full) - len(name)}

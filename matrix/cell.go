@@ -102,6 +102,7 @@ func Stem(image string, c Cell) string {
 	return string(appendStem(buf[:0], image, c))
 }
 
+// appendStem appends the [Stem] of c to dst.
 func appendStem(dst []byte, image string, c Cell) []byte {
 	dst = append(dst, image...)
 	for _, p := range c {

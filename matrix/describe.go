@@ -33,8 +33,9 @@ type describer struct {
 	coords, outsideBuf [][]int
 }
 
+// describe implements [Describe] for the cells in d.all. It ignores cells of subset that are not among them.
 func (d *describer) describe(subset []Cell) string {
-	const mostProducts, mostBytes = 4, 120
+	const maxSelectors, maxBytes = 4, 120
 	at := make([]int, 0, len(subset))
 	for _, c := range subset {
 		at = append(at, d.positions[c.String()]...)
@@ -48,11 +49,11 @@ func (d *describer) describe(subset []Cell) string {
 	}
 	inside, outside := d.split(at)
 	var texts []string
-	for _, s := range coveringSelectors(d.axes, inside, outside, mostProducts+1) {
+	for _, s := range coveringSelectors(d.axes, inside, outside, maxSelectors+1) {
 		texts = append(texts, s.format(d.axes))
 	}
 	text := strings.Join(texts, "; ")
-	if others := len(at) - 1; others > 0 && (len(texts) > mostProducts || len(text) > mostBytes) {
+	if others := len(at) - 1; others > 0 && (len(texts) > maxSelectors || len(text) > maxBytes) {
 		return d.all[at[0]].String() + " and " + diag.Count(others, "other cell")
 	}
 	return text

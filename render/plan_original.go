@@ -65,6 +65,8 @@ func (c *Cell) orderSensitiveLayers(m *directives.Merger, phase int) (first, sec
 	return nil, nil
 }
 
+// originalOrderWarning returns the warning that the original tailor merges second before first, with a different
+// result.
 func originalOrderWarning(first, second *Layer) diag.Diagnostic {
 	label := func(l *Layer, text string) diag.Label {
 		return diag.Label{Span: source.NewPath(l.file.Path).Whole(), Text: text}

@@ -32,6 +32,7 @@ type Selection struct {
 // IsEmpty reports whether all cells are selected.
 func (s Selection) IsEmpty() bool { return len(s.args()) == 0 }
 
+// args returns all arguments that restrict the selection: Names, Slugs and Select.
 func (s Selection) args() []Arg { return slices.Concat(s.Names, s.Slugs, s.Select) }
 
 // picker applies a Selection to the images of a workspace.

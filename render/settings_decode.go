@@ -215,6 +215,7 @@ func (f *faults) stringOrList(n *yamltree.Node, name string) []Arg {
 	return []Arg{scalarArg(n)}
 }
 
+// scalarArg returns the value and the source location of the scalar n as an Arg.
 func scalarArg(n *yamltree.Node) Arg { return Arg{Value: n.Value, Span: n.Span} }
 
 // mapList returns the maps in the list at key in n, and adds an error for each other item. what names an item in

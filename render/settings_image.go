@@ -176,6 +176,7 @@ func (f *faults) generated(n *yamltree.Node, dir string) []string {
 	return out
 }
 
+// features returns the names under the key `features` of the map n, and reports duplicate and invalid names.
 func (f *faults) features(n *yamltree.Node) []string {
 	names := f.stringList(n.Get("features"), "features")
 	f.checkUnique(names, "the feature `%s` is listed twice", "remove one of the two")
@@ -212,6 +213,7 @@ func (f *faults) decodeMatrix(n *yamltree.Node, img *Image) {
 	}
 }
 
+// keyArg returns the name and the source location of key as an Arg.
 func keyArg(key *yamltree.Key) Arg { return Arg{Value: key.Name, Span: key.Span} }
 
 // decodeSelectors stores `selectors:` of n in img, and counts the cells that they keep.

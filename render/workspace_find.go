@@ -24,7 +24,7 @@ type Place struct {
 func Find(dir string) (Place, error) {
 	abs, err := filepath.Abs(dir)
 	if err != nil {
-		return Place{}, noWorkspace("cannot find the current directory: " + diag.Cause(err))
+		return Place{}, noWorkspaceError("cannot find the current directory: " + diag.Cause(err))
 	}
 	for up, below := abs, ""; up != below; up, below = filepath.Dir(up), up {
 		if place := placeIn(up, layout.Workspace); place.Dir != "" {
@@ -35,7 +35,7 @@ func Find(dir string) (Place, error) {
 		return place, nil
 	}
 	return Place{}, withRenameHelp(abs,
-		noWorkspace("no workspace found: no `tailor.yaml` here or in a parent directory, no `image.yaml` here"))
+		noWorkspaceError("no workspace found: no `tailor.yaml` here or in a parent directory, no `image.yaml` here"))
 }
 
 // FindNamed returns the workspace of the file or directory that arg names. The error is a [diag.Diagnostic].
@@ -68,7 +68,7 @@ func placeIn(dir string, markers ...string) Place {
 	return Place{}
 }
 
-func noWorkspace(message string) *diag.Diagnostic {
+func noWorkspaceError(message string) *diag.Diagnostic {
 	d := diag.New(CodeNoWorkspace, source.NewPath(".").Whole(), message,
 		"change into a workspace, name one with `--manifest PATH`, or start one with `tailor init NAME`")
 	return &d

@@ -27,6 +27,7 @@ func stringFlag(name, usage string, short ...string) flag {
 	return &ucli.StringFlag{Name: name, Aliases: short, Usage: usage}
 }
 
+// repeatedFlag returns a string flag that may be given several times, and appends that fact to usage.
 func repeatedFlag(name, usage string, short ...string) flag {
 	return &ucli.StringSliceFlag{Name: name, Aliases: short, Usage: usage + "; may be repeated", KeepSpace: true}
 }

@@ -16,6 +16,7 @@ import (
 // jobLimits maps each format that produces CI jobs to the maximum number of jobs that its CI system allows.
 var jobLimits = map[string]int{"github": jobs.GitHubLimit, "gitlab": jobs.GitLabLimit, "ado": jobs.AzureLimit}
 
+// matrix runs `tailor matrix`. Without `--format`, the flag `--ado` implies `--format ado`.
 func (s *run) matrix(ctx context.Context) error {
 	if s.parsed.IsSet("ado") && !s.parsed.IsSet("format") {
 		return s.printCells(ctx, "ado")
@@ -23,8 +24,11 @@ func (s *run) matrix(ctx context.Context) error {
 	return s.printCells(ctx, s.flagValue("format"))
 }
 
+// slugs runs `tailor slugs`, which prints the slug of each selected output on its own line.
 func (s *run) slugs(ctx context.Context) error { return s.printCells(ctx, "slugs") }
 
+// printCells prints the selected cells in format, a value of `tailor matrix --format`: as jobs for a CI system, JSON,
+// CSV, slugs or a table.
 func (s *run) printCells(ctx context.Context, format string) error {
 	s.checkExclusive("shards", "shard")
 	limit := jobLimits[format]

@@ -6,6 +6,7 @@ import (
 	"tailor/render/engine"
 )
 
+// report runs `tailor report`, which writes an HTML page to a file, or to standard output with `--output -`.
 func (s *run) report(ctx context.Context) error {
 	o := engine.ReportOptions{From: s.flagArg("from"), Output: s.flagValue("output"), Open: s.isOn("open")}
 	if o.Output != "-" {

@@ -9,6 +9,8 @@ import (
 	"tailor/render/engine"
 )
 
+// schema runs `tailor schema`. It prints the named JSON Schema, or lists the schemas if none is named. With `--write`
+// it writes them into the workspace.
 func (s *run) schema(ctx context.Context) error {
 	switch {
 	case s.isOn("write"):

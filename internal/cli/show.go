@@ -11,6 +11,8 @@ import (
 	"tailor/render/engine"
 )
 
+// show runs `tailor show`. It prints the details of an image or a cell, or the one field of the image that the second
+// argument names.
 func (s *run) show(ctx context.Context) error {
 	d, _ := callEngine(ctx, s, engine.Show, s.posArgs[0])
 	switch isJSON := s.flagValue("format") == "json"; {

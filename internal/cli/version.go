@@ -8,6 +8,8 @@ import (
 	"strings"
 )
 
+// showVersion runs `tailor version`, which also prints the commit, the Go version and the platform. For `--version` it
+// prints only the version.
 func (s *run) showVersion(context.Context) error {
 	info, _ := debug.ReadBuildInfo()
 	version, commit := versionFromBuild(s.version, info)

@@ -79,6 +79,7 @@ func (p Printer) formatText(d *Diagnostic) string {
 	return f.out.String()
 }
 
+// newMark returns the mark for l. A span of several lines is cut off at the end of its first line.
 func newMark(l Label) mark {
 	f := l.Span.File
 	m := mark{Label: l, lineText: f.Text}

@@ -122,6 +122,7 @@ func walkPaths(p pathNode, n, parent *yamltree.Node, visit func(n, parent *yamlt
 	}
 }
 
+// isPasswordFile reports whether the `value` in the map password is a path, which is so if its `type` ends in `-file`.
 func isPasswordFile(password *yamltree.Node) bool {
 	kind := password.Get("type")
 	return !kind.IsNull() && strings.HasSuffix(kind.Value, "-file")

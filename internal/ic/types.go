@@ -101,6 +101,7 @@ func (t *Type) Element() *Type {
 // `os`, `users[*]`, `password`.
 func (t *Type) Walk(visit func(path []string, m *Type)) { t.walk(nil, visit) }
 
+// walk implements [Type.Walk]. path leads from the root of the walk to t.
 func (t *Type) walk(path []string, visit func([]string, *Type)) {
 	visit(path, t)
 	for _, key := range t.Keys {

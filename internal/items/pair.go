@@ -49,6 +49,7 @@ func keysOf(list []*yamltree.Node, key func(*yamltree.Node) string) []string {
 // pairing has, for each position in one list, the position in the other list or -1.
 type pairing struct{ newOf, oldOf []int }
 
+// link pairs the item at position old in the old list with the item at position now in the new list.
 func (p pairing) link(old, now int) { p.newOf[old], p.oldOf[now] = now, old }
 
 // pairInOrder returns the pairing for a common subsequence of old and now, see [textdiff.Common].

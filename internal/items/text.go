@@ -36,7 +36,7 @@ const maxNameWidth = 60
 func Brief(item *yamltree.Node, width int) string {
 	text := Flow(item)
 	switch {
-	case fits(text, width):
+	case fitsOnLine(text, width):
 		return text
 	case len(item.Items) > 0:
 		return "[" + Brief(item.Items[0], width-len("[, ...]")) + omissionSuffix(len(item.Items)-1) + "]"
@@ -59,7 +59,7 @@ func briefMap(item *yamltree.Node, width int) string {
 	others := slices.Concat(item.Entries[:first], item.Entries[first+1:])
 	for ; len(others) > 0; others = others[1:] {
 		longer := text + ", " + diag.Clean(others[0].Key.Name) + ": " + Flow(others[0].Value)
-		if !fits(longer, width) {
+		if !fitsOnLine(longer, width) {
 			break
 		}
 		text = longer
@@ -70,14 +70,15 @@ func briefMap(item *yamltree.Node, width int) string {
 // omissionSuffix returns ", ..." if omitted is positive, and "" if it is 0.
 func omissionSuffix(omitted int) string { return strings.Repeat(", ...", min(omitted, 1)) }
 
-func fits(text string, width int) bool {
+// fitsOnLine reports whether text is a single line of at most width screen columns.
+func fitsOnLine(text string, width int) bool {
 	return !strings.Contains(text, "\n") && diag.Width(text) <= width
 }
 
 // shorten leaves out the middle of a long text, because paths differ at their end.
 func shorten(text string, width int) string {
 	runes := []rune(text)
-	for kept := min(width, len(runes)) / 2; !fits(text, width); kept-- {
+	for kept := min(width, len(runes)) / 2; !fitsOnLine(text, width); kept-- {
 		text = string(runes[:kept]) + "..." + string(runes[len(runes)-kept:])
 	}
 	return text

@@ -78,6 +78,7 @@ func shapeHelp(n *yamltree.Node, key *yamltree.Key, t *ic.Type) string {
 	return "write one text"
 }
 
+// listHelp returns the help for n, the value of key, which should be a list of the type t.
 func listHelp(n *yamltree.Node, key *yamltree.Key, t *ic.Type) string {
 	switch {
 	case n.Kind == yamltree.Map && resemblesType(n, t.Item):
@@ -90,6 +91,8 @@ func listHelp(n *yamltree.Node, key *yamltree.Key, t *ic.Type) string {
 	return "write a list: each item on its own line, with `- ` before it"
 }
 
+// mapHelp returns the help for n, which should be a map of the type t. Where it can, it suggests the key of t that n
+// belongs below. key is the key of n, or nil for a list item.
 func mapHelp(n *yamltree.Node, key *yamltree.Key, t *ic.Type) string {
 	if t.Keys == nil {
 		return "write a line `NAME: VALUE` for each entry, without `- `"
@@ -113,6 +116,7 @@ func mapHelp(n *yamltree.Node, key *yamltree.Key, t *ic.Type) string {
 	return "write `" + key.Name + ": { " + candidates[0] + ": " + flowText(n) + " }`"
 }
 
+// numberHelp returns the help for n, which should be an integer.
 func numberHelp(n *yamltree.Node) string {
 	switch _, err := strconv.Atoi(n.Value); {
 	case err != nil:

@@ -28,6 +28,7 @@ func (g git) newBatch(ctx context.Context, args ...string) *batch {
 	return &batch{ctx: ctx, cmd: g.command(ctx, args...), sentinel: "?" + rand.Text()}
 }
 
+// start starts the git process, and connects b.in, b.out and b.stderr to it.
 func (b *batch) start() (err error) {
 	if b.in, err = b.cmd.StdinPipe(); err != nil {
 		return err

@@ -94,6 +94,7 @@ func (c *Checkout) comesFromDisk(name string) bool {
 	return c.work.Ignores(name) || c.work.ignoresFileBelow(name)
 }
 
+// revisionLacks reports whether name does not exist in the revision itself, regardless of the files on disk.
 func (c *Checkout) revisionLacks(name string) bool {
 	_, err := c.tree.Lstat(name)
 	return errors.Is(err, fs.ErrNotExist)

@@ -13,8 +13,9 @@ import (
 	"tailor/internal/relpath"
 )
 
-// WorkTree reports whether git ignores, tracks or omits the files of a working tree and its submodules. It runs git
-// lazily. If git fails, no file is ignored, tracked or omitted. It is not safe for concurrent use.
+// WorkTree reports whether git ignores or tracks the files of a working tree and its submodules, or hides them in a
+// sparse checkout. It runs git lazily. If git fails, no file is ignored, tracked or omitted. It is not safe for
+// concurrent use.
 type WorkTree struct {
 	top        func() *repoFiles     // nil outside of a repository
 	openNested func(git) *repoFiles  // opens a submodule or another nested repository
@@ -43,6 +44,8 @@ func (r *Repository) WorkTree(ctx context.Context) *WorkTree {
 	return newWorkTree(ctx, func() (*Repository, error) { return r, nil })
 }
 
+// newWorkTree returns a WorkTree that calls find for its repository on first use. An error from find is treated as no
+// repository.
 func newWorkTree(ctx context.Context, find func() (*Repository, error)) *WorkTree {
 	t := &WorkTree{byDir: map[string]*repoFiles{}}
 	t.openNested = func(g git) *repoFiles { return newRepoFiles(ctx, g, g.lazySettings(ctx)) }
@@ -56,6 +59,8 @@ func newWorkTree(ctx context.Context, find func() (*Repository, error)) *WorkTre
 	return t
 }
 
+// newRepoFiles returns the repoFiles of the repository in g.dir, which runs `git ls-files` lazily. settings returns
+// that repository's git configuration.
 func newRepoFiles(ctx context.Context, g git, settings func() map[string]string) *repoFiles {
 	list := func(args ...string) iter.Seq[string] {
 		out, _ := g.run(ctx, "ls-files", append(args, "-z")...)

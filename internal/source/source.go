@@ -48,7 +48,8 @@ func NewPath(path string) *File {
 	return &File{Path: path, Text: path, Kind: PathName}
 }
 
-// NewOutputPath makes a File for a path that is printed as it is.
+// NewOutputPath is like [NewPath], for a path that does not start at the root of the workspace, such as one in an
+// output directory. Diagnostics print it unchanged.
 func NewOutputPath(path string) *File {
 	return &File{Path: path, Text: path, Kind: OutputPath}
 }
@@ -121,6 +122,7 @@ func (s Span) Compare(t Span) int {
 	return cmp.Or(strings.Compare(s.path(), t.path()), s.Start-t.Start, s.End-t.End)
 }
 
+// path returns the path of the file of s, or "" if s has no file.
 func (s Span) path() string {
 	if s.File == nil {
 		return ""

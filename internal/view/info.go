@@ -44,6 +44,7 @@ func (Info) Sys() any { return nil }
 // Open returns an [fs.File] that reads from content and whose Stat returns i.
 func (i Info) Open(content io.Reader) fs.File { return openFile{io.NopCloser(content), i} }
 
+// openFile is the [fs.File] that [Info.Open] returns.
 type openFile struct {
 	io.ReadCloser
 

@@ -57,6 +57,7 @@ func Overlay(base View, files map[string]*File) View {
 	return o
 }
 
+// overlay is the [View] that [Overlay] returns.
 type overlay struct {
 	base  View
 	files map[string]*File           // by path with links resolved; nil if deleted

@@ -30,6 +30,7 @@ func OpenRoot(v View, dir string) (Root, error) {
 // use.
 type diskRoot struct{ *os.Root }
 
+// Open opens name for reading, without blocking on a named pipe.
 func (r diskRoot) Open(name string) (fs.File, error) { return r.OpenFile(name, readFlags, 0) }
 
 func (r diskRoot) ReadLink(name string) (string, error) { return r.Readlink(name) }

@@ -23,6 +23,7 @@ func (p *Progress) Now() (name string, done, total int) {
 	return "", 0, 0
 }
 
+// progressKey is the context key for a [Progress].
 type progressKey struct{}
 
 // WithProgress returns a context whose phases are reported to p, which may be nil.

@@ -41,12 +41,14 @@ func (d *Document) computeSplices(want *yamltree.Node, added Comments, mode safe
 	return []splice{{start, end, first[1:] + "\n" + rest}}
 }
 
+// replace records a splice that replaces the bytes from start to end with text. It does not modify e.text.
 func (e *editor) replace(start, end int, text string) {
 	if start < end || text != "" {
 		e.splices = append(e.splices, splice{start, end, text})
 	}
 }
 
+// insert records a splice that inserts text at the offset at.
 func (e *editor) insert(at int, text string) { e.replace(at, at, text) }
 
 // sameMeaning is like [yamltree.Equal], but a string that starts with `$` must also be plain in both or in neither,

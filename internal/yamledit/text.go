@@ -13,6 +13,7 @@ type text string
 // member is an entry of a map, or an item of a list, which has no key.
 type member = yamltree.Entry
 
+// members returns the entries of the map n, or the items of the list n as members without a key.
 func members(n *yamltree.Node) []member {
 	if n.Kind == yamltree.Map {
 		return n.Entries
@@ -55,11 +56,13 @@ func (t text) slots(n *yamltree.Node) []slot {
 	return out
 }
 
+// inBrackets reports whether n is a map or a list that is written in flow style: `{...}` or `[...]`.
 func inBrackets(n *yamltree.Node) bool {
 	written := n.Span.Text()
 	return n.Kind != yamltree.Scalar && (strings.HasPrefix(written, "[") || strings.HasPrefix(written, "{"))
 }
 
+// isAlias reports whether n, a node from [yamltree.ParseAsWritten], is an alias such as `*name`.
 func isAlias(n *yamltree.Node) bool {
 	return n.Kind == yamltree.Scalar && strings.HasPrefix(n.Span.Text(), "*")
 }
@@ -71,6 +74,7 @@ func isBlockScalar(n *yamltree.Node) bool {
 // skipBlanks returns the first offset from at on that is neither white space nor in a comment.
 func (t text) skipBlanks(at int) int { return yamltree.SkipBlanks(string(t), min(at, len(t))) }
 
+// skipSpaces returns the first offset from at on that is neither a space nor a tab.
 func (t text) skipSpaces(at int) int { return len(t) - len(strings.TrimLeft(string(t[at:]), " \t")) }
 
 func (t text) lineStart(at int) int { return strings.LastIndexByte(string(t[:at]), '\n') + 1 }
@@ -78,6 +82,7 @@ func (t text) lineStart(at int) int { return strings.LastIndexByte(string(t[:at]
 // nextLine returns the start of the line after an offset, or the end of the text.
 func (t text) nextLine(at int) int { return at + strings.IndexByte(string(t[at:]), '\n') + 1 }
 
+// column returns the zero-based column of the offset at, in bytes.
 func (t text) column(at int) int { return at - t.lineStart(at) }
 
 // startsLine reports whether at is the first offset in its line after the indentation.

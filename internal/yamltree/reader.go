@@ -125,6 +125,7 @@ func TooLong(at source.Span, prefix string) diag.Diagnostic {
 		"write long texts into files of their own, and name the files in the config")
 }
 
+// list converts the sequence n, which starts at the offset start. level is the nesting depth of its items.
 func (r *reader) list(n *yaml.Node, start, level int) *Node {
 	items := make([]*Node, len(n.Content))
 	for i, child := range n.Content {
@@ -134,6 +135,8 @@ func (r *reader) list(n *yaml.Node, start, level int) *Node {
 	return NewList(items, r.file.Span(start, r.end))
 }
 
+// mapping converts the map n, which starts at the offset start. It reports duplicate keys and expands a merge key.
+// level is the nesting depth of its values.
 func (r *reader) mapping(n *yaml.Node, start, level int) *Node {
 	entries := make([]Entry, len(n.Content)/2)
 	keys := make(map[string]*Key, len(entries))
@@ -177,6 +180,7 @@ func (r *reader) key(n *yaml.Node) *Key {
 	return &Key{Name: at.Text(), Span: at}
 }
 
+// isMergeKey reports whether k is YAML's merge key, an unquoted `<<`. k may be nil.
 func isMergeKey(k *Key) bool { return k != nil && k.Name == "<<" && k.Style == Plain }
 
 // expandMergeKey returns entries with `<<` replaced by the entries of the maps that it names. The keys in explicitKeys
@@ -215,6 +219,8 @@ func (r *reader) expandMergeKey(entries []Entry, explicitKeys map[string]*Key) [
 	return out
 }
 
+// scalar converts the scalar n, which starts at the offset start, and sets r.end to its end. A plain string that cannot
+// be printed as plain on one line gets the style DoubleQuoted.
 func (r *reader) scalar(n *yaml.Node, start int) *Node {
 	r.end = scalarEnd(r.text, start, n)
 	span := r.file.Span(start, r.end)

@@ -46,6 +46,7 @@ type inputIndex struct {
 // See BenchmarkFastPath/directory.
 const largeResult = 32
 
+// indexInputs returns an index of the files that affect the digest of c.
 func (c *Config) indexInputs() inputIndex {
 	x := inputIndex{dir: path.Dir(c.Path), files: map[string]*Asset{}}
 	for _, got := range c.digestResults() {
@@ -60,6 +61,7 @@ func (c *Config) indexInputs() inputIndex {
 	return x
 }
 
+// relPath returns the path of a relative to x.dir.
 func (x inputIndex) relPath(a *Asset) string {
 	name, _ := filepath.Rel(x.dir, a.Path) // both are below one root
 	return name

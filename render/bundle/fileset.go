@@ -15,7 +15,9 @@ type fileStamp struct {
 	id         view.ID
 }
 
-func stampOf(info fs.FileInfo) fileStamp {
+// fileKey returns a key that is the same under every name of a file: its identity and, if it is on disk, its size and
+// modification time.
+func fileKey(info fs.FileInfo) fileStamp {
 	if info.Sys() == nil { // not on disk: it cannot change, and Size would fetch it from a revision
 		return fileStamp{id: view.IDOf(info)}
 	}
@@ -23,7 +25,7 @@ func stampOf(info fs.FileInfo) fileStamp {
 }
 
 // Add adds a file.
-func (s FileSet) Add(info fs.FileInfo) { s[stampOf(info)] = []fs.FileInfo{info} }
+func (s FileSet) Add(info fs.FileInfo) { s[fileKey(info)] = []fs.FileInfo{info} }
 
 // Has reports whether a file is in the set.
-func (s FileSet) Has(info fs.FileInfo) bool { return s[stampOf(info)] != nil }
+func (s FileSet) Has(info fs.FileInfo) bool { return s[fileKey(info)] != nil }

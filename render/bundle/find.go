@@ -70,6 +70,8 @@ type image struct {
 	inputs map[uint64][]*inputs // by the hash of their traces
 }
 
+// newFinder returns a finder for the cells of plan. prefix is the path of the workspace in the bundle. It also sets the
+// Sources, Overlaps and InPlace of b.
 func newFinder(w *render.Workspace, b *Bundle, prefix string, o Options, plan *render.Plan) *finder {
 	f := &finder{
 		w: w, b: b, o: o, prefix: prefix, report: &diag.Report{}, outputs: map[string]bool{".": false},

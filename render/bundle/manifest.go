@@ -130,7 +130,8 @@ func readDelim(d *json.Decoder, want json.Delim) bool {
 // Entries are the files of a manifest, by path. The values are those of [Entry.JSON].
 type Entries map[string][]byte
 
-func (e Entries) sorted(yield func([]byte) bool) {
+// sortedValues yields the JSON of each entry, sorted by path. It is an [iter.Seq].
+func (e Entries) sortedValues(yield func([]byte) bool) {
 	for _, name := range slices.Sorted(maps.Keys(e)) {
 		if !yield(e[name]) {
 			return
@@ -143,9 +144,9 @@ func (e Entries) sorted(yield func([]byte) bool) {
 // Deprecated: Use [StreamManifest].
 func WriteManifest(to io.Writer, command string, files, created Entries) error {
 	if created == nil {
-		return StreamManifest(to, command, files.sorted, nil)
+		return StreamManifest(to, command, files.sortedValues, nil)
 	}
-	return StreamManifest(to, command, files.sorted, created.sorted)
+	return StreamManifest(to, command, files.sortedValues, created.sortedValues)
 }
 
 // StreamManifest writes a manifest from the values of [Entry.JSON], sorted by path. created is nil if no run is

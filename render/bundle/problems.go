@@ -28,6 +28,7 @@ type problem struct {
 	included bool // the file is still copied and still affects the digest
 }
 
+// message returns the text of the diagnostic for p. Unless p.included is set, it says that the file is not copied.
 func (p problem) message() string {
 	if p.included {
 		return "`" + p.shown + "` " + p.reason
@@ -67,6 +68,7 @@ func (s *search) noteLFSPointer(shown string) {
 		"fetch it with `git lfs pull`, or write `lfs: true` for `actions/checkout`")
 }
 
+// warning returns a warning that points at m.
 func (m mention) warning(code diag.Code, message, help string) diag.Diagnostic {
 	return diag.Diagnostic{
 		Severity: diag.Warning, Code: code, Message: message, Labels: []diag.Label{m.label()}, Help: help,
@@ -135,6 +137,8 @@ func (f *searchResult) isIrregular() bool {
 	return len(f.assets) == 0 && len(f.problems) > 0 && f.problems[0].code == render.CodeAssetIrregular
 }
 
+// missingFileWarning returns the warning that the file that m names does not exist. got is the result of the search for
+// it; a problem in got means a broken link.
 func (t tracer) missingFileWarning(m mention, got *searchResult) diag.Diagnostic {
 	message := "`" + m.value + "` does not exist"
 	if len(got.problems) > 0 {

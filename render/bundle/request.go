@@ -90,6 +90,7 @@ func (f *searchResult) sort() {
 	f.named, f.assets, f.digestAssets = slices.Compact(f.named), slices.Compact(f.assets), slices.Compact(f.digestAssets)
 }
 
+// has reports whether f includes an asset with the path of a. f must be sorted.
 func (f *searchResult) has(a *Asset) bool { return containsPath(f.assets, a) }
 
 // containsPath reports whether assets, which are sorted by path, include one with the path of a.

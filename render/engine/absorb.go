@@ -72,7 +72,7 @@ func (r *run) absorb(o AbsorbOptions) error {
 		return errReported
 	}
 	r.suggestForRemaining(o, choice)
-	if err := r.writeSources(o, result); err != nil || len(r.want.Configs)+len(result.Gone) == 0 {
+	if err := r.writeSources(o, result); err != nil || len(r.destination.Configs)+len(result.Gone) == 0 {
 		return err
 	}
 	return r.writeConfigs(o, choice)
@@ -86,12 +86,14 @@ func (r *run) reviewExport(o AbsorbOptions) (export absorb.Export, _ error) {
 		return export, err
 	}
 	r.startReview(w, exportOptions(w, o.OutputDir), exported.ForAbsorb)
-	r.findChanges(false)
-	r.report.Add(r.objections...)
+	r.findChanges()
+	r.report.Add(r.obstacles...)
 	if err := r.stopIfFailed(); err != nil {
 		return export, err
 	}
-	return absorb.Export{Workspace: w, Dir: r.want.Dir, Drifts: r.changes.Drifts(), Review: r.review, Force: o.Force}, nil
+	return absorb.Export{
+		Workspace: w, Dir: r.destination.Dir, Drifts: r.changes.Drifts(), Review: r.review, Force: o.Force,
+	}, nil
 }
 
 // addUnchanged adds to choice and result what the manifest must record although this run did not absorb it: the configs
@@ -108,8 +110,8 @@ func addUnchanged(export absorb.Export, choice *absorb.Choice, result *absorb.Re
 	}
 }
 
-// renderExport renders the export of r.sources, with the pending changes, and sets r.want. If absorbed is not nil, it
-// renders only the configs of that result, to be recorded in the manifest.
+// renderExport renders the export of r.sources, with the pending changes, and replaces r.destination. If absorbed is
+// not nil, it renders only the configs of that result, to be recorded in the manifest.
 func (r *run) renderExport(o AbsorbOptions, absorbed *absorb.Result) (*render.Workspace, error) {
 	w, err := r.sources.Open(r.ctx, nil)
 	if err != nil {
@@ -119,21 +121,21 @@ func (r *run) renderExport(o AbsorbOptions, absorbed *absorb.Result) (*render.Wo
 	plan, options := w.Plan(render.Selection{}), exportOptions(w, o.OutputDir)
 	addSkipped(plan, o.Files)
 	r.keepExported(plan)
-	r.want = output.Want{
+	r.destination = output.Want{
 		Dir: options.OutputDir, Command: string(layout.Export),
 		Full: true, Spared: plan.Skipped, Hidden: load.HiddenIn(r.ctx, w),
 	}
 	if absorbed != nil {
 		plan.Keep(func(slug string) bool { return absorbed.Slugs[slug] })
-		r.want.Record, r.want.Spared = true, func(slug string) bool { return !absorbed.Gone[slug] }
+		r.destination.Record, r.destination.Spared = true, func(slug string) bool { return !absorbed.Gone[slug] }
 	}
-	if r.want.Bundle, err = load.Bundle(plan, options); r.want.Bundle == nil {
+	if r.destination.Bundle, err = load.Bundle(plan, options); r.destination.Bundle == nil {
 		for _, d := range w.Report().All() {
 			r.report.Add(r.sources.OnDisk(d))
 		}
 		return nil, cmp.Or(err, errReported)
 	}
-	r.atEnd(r.want.Close)
+	r.atEnd(r.destination.Close)
 	return w, nil
 }
 
@@ -182,10 +184,10 @@ func (r *run) writeSources(o AbsorbOptions, result *absorb.Result) error {
 	for _, c := range r.sources.Changes() {
 		file := r.sources.Absolute(c.Path)
 		if !o.DryRun && (o.Force || r.review.InGit()) && r.review.LosesUncommitted(file, c.Before, c.After) {
-			if err := output.KeepCopy(r.want.Dir, file); err != nil {
+			if err := output.KeepCopy(r.destination.Dir, file); err != nil {
 				return err
 			}
-			text.WriteString(exported.BackupRemark(r.want.Dir, r.sources.Shown(c.Path), c.Before) + "\n")
+			text.WriteString(exported.BackupRemark(r.destination.Dir, r.sources.Shown(c.Path), c.Before) + "\n")
 		}
 	}
 	return r.commit(o.DryRun, text.String())
@@ -196,12 +198,12 @@ func (r *run) writeSources(o AbsorbOptions, result *absorb.Result) error {
 func (r *run) writeConfigs(o AbsorbOptions, c absorb.Choice) error {
 	r.review.SourcesWritten(c.Merged)
 	if o.DryRun {
-		r.findChanges(false) // only for the remarks
+		r.findChanges() // only for the remarks
 	} else {
 		if err := runSteps(r.compareForWriting, r.applyChanges); err != nil {
 			return err
 		}
-		r.review.UpdateRecord(r.want, r.changes, c.Examined)
+		r.review.UpdateRecord(r.destination, r.changes, c.Examined)
 	}
 	if remarks := r.review.Remarks(o.DryRun); len(remarks) > 0 {
 		r.summary.Text += "\nfrom the sources:\n" + strings.Join(remarks, "\n") + "\n"

@@ -21,13 +21,13 @@ type CompareOptions struct {
 	Public bool
 }
 
-// startComparison sets r.comparison, which renders other revisions and directories with the selection of the run.
-func (r *run) startComparison() *compare.Comparison {
-	r.comparison = &compare.Comparison{Options: compare.Options{
+// openOtherSides sets r.otherSides, which renders other revisions and directories with the selection of the run.
+func (r *run) openOtherSides() *compare.Comparison {
+	r.otherSides = &compare.Comparison{Options: compare.Options{
 		Workspace: r.Workspace, Set: r.Set, Selection: r.Selection(), Origin: r.Origin,
 		Report: &r.report, Printer: &r.printer,
 	}}
-	return r.comparison
+	return r.otherSides
 }
 
 // Diff says how the selected cells differ between two workspaces. If the selection is two slugs and nothing else, it
@@ -40,17 +40,17 @@ func Diff(ctx context.Context, o Options, c CompareOptions) (*diff.Result, Diagn
 
 // diff has the steps of [Diff].
 func (r *run) diff(c CompareOptions) (*diff.Result, error) {
-	result, err := r.startComparison().Diff(r.ctx, compare.Range{From: c.From, To: c.To})
+	result, err := r.openOtherSides().Diff(r.ctx, compare.Range{From: c.From, To: c.To})
 	if result == nil {
 		return nil, err
 	}
 	if c.Public && !result.None() {
-		r.comparison.WarnOfIgnored(r.ctx, "this diff")
+		r.otherSides.WarnOfIgnored(r.ctx, "this diff")
 		if r.failed() {
 			return nil, errReported
 		}
 	}
-	if now := r.comparison.WorkingTree(); now != nil {
+	if now := r.otherSides.WorkingTree(); now != nil {
 		r.noteEdits(now.Plan.Workspace(), len(now.Cells), func(i int) *bundle.Config { return &now.Cells[i].Config })
 	}
 	return result, err
@@ -67,6 +67,6 @@ type Effect struct {
 // Affected says which images must be built again. [Options.Names] may also have files in place of revisions.
 func Affected(ctx context.Context, o Options, c CompareOptions) (*Effect, Diagnostics) {
 	r := newRun(ctx, o)
-	effect, err := r.startComparison().Affected(r.ctx, compare.Range{From: c.From, To: c.To})
+	effect, err := r.openOtherSides().Affected(r.ctx, compare.Range{From: c.From, To: c.To})
 	return finish(r, (*Effect)(effect), err)
 }

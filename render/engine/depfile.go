@@ -33,7 +33,7 @@ func (r *run) writeDepfile() error {
 		return nil
 	}
 	written := []string{
-		relpath.FromCwd(r.want.Dir), relpath.FromCwd(filepath.Dir(stamp)), relpath.FromCwd(filepath.Dir(depfile)),
+		relpath.FromCwd(r.destination.Dir), relpath.FromCwd(filepath.Dir(stamp)), relpath.FromCwd(filepath.Dir(depfile)),
 	}
 	prerequisites := r.prerequisites(written)
 	if depfile != "" {

@@ -65,14 +65,15 @@ func (r *run) explain(x ExplainOptions) (*Explanation, error) {
 	if hasPath || x.Configs {
 		e.Renderings = r.plan.Render()
 	}
-	switch {
-	case r.failed():
-	case hasPath:
-		work.Begin(r.ctx, "explaining")
-		r.resolvePath(e)
-	default:
+	if r.failed() {
+		return nil, errReported
+	}
+	if !hasPath {
 		e.Printer.Parents = load.Parents(r.plan)
-		work.Begin(r.ctx, "explaining")
+	}
+	work.Begin(r.ctx, "explaining")
+	if hasPath {
+		r.resolvePath(e)
 	}
 	if err := r.stopIfFailed(); err != nil {
 		return nil, err

@@ -82,11 +82,11 @@ func (r *run) keepExported(plan *render.Plan) {
 	plan.Restrict(names, r.Selection())
 }
 
-// startReview sets r.review, which judges the exported configs of r.want whenever they are compared.
+// startReview sets r.review, which judges the exported configs of r.destination whenever they are compared.
 func (r *run) startReview(w *render.Workspace, o bundle.Options, purpose exported.Purpose) {
 	r.review = exported.New(r.ctx, w, o, purpose)
 	r.atEnd(r.review.Close)
-	r.review.Skipped = r.want.Spared
+	r.review.Skipped = r.destination.Spared
 	if r.Workspace.Value != "" {
 		r.review.Flags = []string{"--manifest", r.Workspace.Value}
 	}
@@ -138,28 +138,7 @@ func (r *run) recordExport() error {
 		r.Notify(remark)
 	}
 	if wrote {
-		r.review.UpdateRecord(r.want, r.changes, nil)
+		r.review.UpdateRecord(r.destination, r.changes, nil)
 	}
 	return nil
-}
-
-// noteUnabsorbedEdits mentions the exported configs with a manual edit that the rendered ones lack.
-func (r *run) noteUnabsorbedEdits() error {
-	configs := r.bundle.Configs
-	r.noteEdits(r.workspace, len(configs), func(i int) *bundle.Config { return &configs[i] })
-	return nil
-}
-
-// noteEdits is like noteUnabsorbedEdits, for n configs of w. config returns the one at an index.
-func (r *run) noteEdits(w *render.Workspace, n int, config func(int) *bundle.Config) {
-	if len(r.Set) > 0 { // the configs differ from the exported ones anyway
-		return
-	}
-	configs := func(yield func(*bundle.Config) bool) {
-		for i := 0; i < n && yield(config(i)); i++ {
-		}
-	}
-	if note := exported.UnabsorbedNote(r.ctx, w, exportOptions(w, ""), configs); note != "" {
-		r.Notify(note)
-	}
 }

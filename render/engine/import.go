@@ -94,10 +94,10 @@ func (r *run) recordImport(im *adopt.Import) error {
 		return err
 	}
 	r.atEnd(b.Close)
-	r.want = output.Want{Bundle: b, Dir: o.OutputDir, Command: string(layout.Export), Record: true}
+	r.destination = output.Want{Bundle: b, Dir: o.OutputDir, Command: string(layout.Export), Record: true}
 	r.startReview(w, o, exported.ForRecord)
-	r.findChanges(true)
-	if r.ctx.Err() != nil || len(r.objections) > 0 {
+	r.findChanges()
+	if r.ctx.Err() != nil || len(r.objections()) > 0 {
 		return r.ctx.Err()
 	}
 	if err := r.applyChanges(); err != nil {
@@ -107,7 +107,7 @@ func (r *run) recordImport(im *adopt.Import) error {
 	for _, c := range b.Configs {
 		all[c.Path] = true
 	}
-	r.review.UpdateRecord(r.want, r.changes, all)
+	r.review.UpdateRecord(r.destination, r.changes, all)
 	return nil
 }
 

@@ -84,9 +84,9 @@ type ImageInfo struct {
 	Axes      matrix.Matrix `json:"axes"`
 }
 
-func infoOf(img *render.Image, cells int) ImageInfo {
+func infoOf(img *render.Image, cellCount int) ImageInfo {
 	return ImageInfo{
-		img.Name, img.Path, img.Operation, img.Skip, cells,
+		img.Name, img.Path, img.Operation, img.Skip, cellCount,
 		append([]string{}, img.Features...), append(matrix.Matrix{}, img.Matrix...),
 	}
 }
@@ -109,6 +109,8 @@ type FragmentInfo struct {
 	Enabled bool   `json:"enabled"` // false for a feature that the image does not list
 }
 
+// detailsOf evaluates all cells of img, and returns its details with their distinct formats and bases. Faults are added
+// to the report of w.
 func detailsOf(w *render.Workspace, img *render.Image) *ImageDetails {
 	cells := w.Evaluate(img)
 	d := &ImageDetails{

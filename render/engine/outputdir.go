@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"slices"
 	"time"
 
 	"tailor/internal/diag"
@@ -15,44 +16,50 @@ import (
 // setOutputDir says that the command renders the plan for a directory that belongs to owner. o says what to collect.
 func (r *run) setOutputDir(owner layout.Owner, o bundle.Options) {
 	r.bundleOptions = o
-	r.want = output.Want{
+	r.destination = output.Want{
 		Dir: o.OutputDir, Command: string(owner),
 		Full: !r.plan.Partial, Spared: r.plan.Skipped, Hidden: load.HiddenIn(r.ctx, r.workspace),
 	}
 }
 
-// findChanges compares r.want with its directory once. It sets r.changes, and r.objections to the reasons why the
-// directory cannot be written. withOverwrites adds what would be lost: edited files, and those of others.
-func (r *run) findChanges(withOverwrites bool) {
+// findChanges compares r.destination with its directory once, and sets r.changes and r.obstacles. If the configs are
+// exported ones, r.review judges those that differ.
+func (r *run) findChanges() {
 	compareDir := output.CompareContext
 	if r.review != nil {
 		compareDir = r.review.Compare
 	}
-	r.changes, r.objections, _ = compareDir(r.ctx, r.want) // the callers ask the context
-	if withOverwrites {
-		r.objections = append(r.objections, r.changes.Objections()...)
-	}
+	r.changes, r.obstacles, _ = compareDir(r.ctx, r.destination) // the callers ask the context
 }
 
-// compareReadOnly compares for `--check` and `--dry-run`. While another run writes to the directory, it retries.
+// objections returns the obstacles, and the errors and warnings about what the changes would overwrite.
+func (r *run) objections() []diag.Diagnostic {
+	return slices.Concat(r.obstacles, r.changes.Objections())
+}
+
+// compareReadOnly compares for `--check` and `--dry-run`. If another run is writing to the directory, it tries again
+// for half a second, and then takes what it sees.
 func (r *run) compareReadOnly() error {
 	const retries = 5
-	isDryRun := r.renderOptions.Mode == DryRun
-	r.findChanges(isDryRun)
+	r.findChanges()
 	for i := 0; i < retries && !r.changes.Current() && r.ctx.Err() == nil; i++ {
 		time.Sleep(100 * time.Millisecond)
-		r.findChanges(isDryRun)
+		r.findChanges()
 	}
-	r.report.Add(r.objections...)
+	if r.renderOptions.Mode == DryRun {
+		r.report.Add(r.objections()...)
+	} else { // a check prints the edited files as differences
+		r.report.Add(r.obstacles...)
+	}
 	return r.stopIfFailed()
 }
 
-// compareForWriting compares before applyChanges. If another run is writing, its files may look like obstacles, so the
-// objections are reported only later, under the lock.
+// compareForWriting compares before applyChanges, and reports the objections. If another run is writing, its files may
+// look like obstacles, so that is left to applyChanges, which holds the lock.
 func (r *run) compareForWriting() error {
-	r.findChanges(true)
-	if len(r.objections) > 0 && r.changes.Current() {
-		r.report.Add(r.objections...)
+	r.findChanges()
+	if objections := r.objections(); len(objections) > 0 && r.changes.Current() {
+		r.report.Add(objections...)
 	}
 	return r.stopIfFailed()
 }
@@ -60,21 +67,21 @@ func (r *run) compareForWriting() error {
 // applyChanges writes r.changes. It locks the directory only if there is something to do, and compares again if another
 // run has written in the meantime.
 func (r *run) applyChanges() error {
-	if len(r.objections) == 0 && r.changes.Idle() {
+	if len(r.objections()) == 0 && r.changes.Idle() {
 		return nil
 	}
-	unlock, err := output.Lock(r.ctx, r.want.Dir, func() {
+	unlock, err := output.Lock(r.ctx, r.destination.Dir, func() {
 		work.Begin(r.ctx, "waiting")
-		r.Notify("waiting for another tailor that writes to `" + shownPath(r.want.Dir) + "`")
+		r.Notify("waiting for another tailor that writes to `" + shownPath(r.destination.Dir) + "`")
 	})
 	if err != nil {
 		return err
 	}
 	defer unlock()
 	if !r.changes.Unchanged() {
-		r.findChanges(true)
+		r.findChanges()
 	}
-	r.report.Add(r.objections...)
+	r.report.Add(r.objections()...)
 	if err := r.stopIfFailed(); err != nil {
 		return err
 	}

@@ -46,8 +46,8 @@ type RenderOptions struct {
 	Stamp, Depfile render.Arg
 	// Diffs, if set, gets the differences that Check finds.
 	Diffs io.Writer
-	// Brief saves memory: the configs of the result then have no Config, Assets and Dependencies. If [Render]
-	// compares a directory, they may have [bundle.Config.Content] in place of Text.
+	// Brief saves memory; it does not affect what is written. The configs of the result then have no Config, Assets and
+	// Dependencies. If [Render] compares a directory, they may have [bundle.Config.Content] in place of Text.
 	Brief bool
 }
 
@@ -106,7 +106,8 @@ func (r *run) setRenderOptions(o RenderOptions) {
 // useRenderDir makes the output directory of `tailor render` the destination.
 func (r *run) useRenderDir() error {
 	o, w := r.renderOptions, r.workspace
-	r.plan.Lean = o.Brief && o.Mode != InMemory && o.Mode != Piped // nobody will read the texts
+	// If the configs only go to the disk, the cells can drop their params and the texts can be packed.
+	r.plan.Lean = o.Brief && o.Mode != InMemory && o.Mode != Piped
 	r.setOutputDir(layout.Render, bundle.Options{
 		OutputDir:   cmp.Or(o.OutputDir, load.OutputDir(w)),
 		NoAssets:    o.Assets == "none" || o.Assets == "" && w.Settings.NoAssets,

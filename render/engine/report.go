@@ -87,11 +87,11 @@ func (r *run) renderForPage(from render.Arg) (*pageContent, error) {
 		r.report.Add(load.IgnoredIncludes(r.ctx, r.plan, "the report")...)
 		return content, r.stopIfFailed()
 	}
-	old, now, err := r.startComparison().Since(r.ctx, from)
+	old, now, err := r.openOtherSides().Since(r.ctx, from)
 	if err != nil || r.failed() {
 		return nil, cmp.Or(err, errReported)
 	}
-	r.comparison.WarnOfIgnored(r.ctx, "the report")
+	r.otherSides.WarnOfIgnored(r.ctx, "the report")
 	content := &pageContent{plan: now.Plan, renderings: renderingsOf(now.Cells), printPath: now.Path, from: old, to: now}
 	return content, r.stopIfFailed()
 }

@@ -31,26 +31,26 @@ type run struct {
 	printer  diag.Printer // knows the path from the current directory to the workspace, once that is found
 	cleanups []func()     // called at the end, last first
 
-	// What the command asks for.
+	// What the caller asks for, beside Options.
 	renderOptions  RenderOptions
 	commandOptions CommandOptions
 	buildOptions   build.Options
-	onlyArch       string         // if set, cells of other architectures are selected only by name
-	bundleOptions  bundle.Options // what to collect
-	want           output.Want    // where to write it
+	onlyArch       string // if set, cells of other architectures are selected only by name
 
-	// What the steps produce, in their order.
-	workspace  *render.Workspace
-	plan       *render.Plan
-	comparison *compare.Comparison // nil unless the command reads another revision or directory
-	linter     *lint.Linter
-	collector  *bundle.Collector
-	bundle     *bundle.Bundle
-	calls      *CallList
-	review     *exported.Review // nil unless the configs are exported ones
-	changes    *output.Changes
-	objections []diag.Diagnostic // reasons why changes cannot be applied
-	rendered   *Rendered
+	// What the steps store. A field is zero until its step has run.
+	workspace     *render.Workspace   // open
+	plan          *render.Plan        // planCells
+	otherSides    *compare.Comparison // planCells, for --changed-since; also diff, affected and report
+	bundleOptions bundle.Options      // useRenderDir, useExportDir or useBuildDir
+	destination   output.Want         // likewise: the output directory, and later the bundle that it must hold
+	review        *exported.Review    // useExportDir
+	linter        *lint.Linter        // merge
+	collector     *bundle.Collector   // merge
+	bundle        *bundle.Bundle      // findFiles
+	calls         *CallList           // listCalls
+	changes       *output.Changes     // compare
+	obstacles     []diag.Diagnostic   // compare: why the directory cannot be written at all
+	rendered      *Rendered           // compare: the result of Render and Export
 
 	// Only for the commands that change sources.
 	sources *changeset.Set
@@ -93,7 +93,7 @@ func (r *run) usageError(at source.Span, message, help string) {
 
 // failed reports whether the run has errors, also in a workspace that it compares with. With Strict, a warning is one.
 func (r *run) failed() bool {
-	return r.report.HasErrors() || r.comparison != nil && r.comparison.Failed()
+	return r.report.HasErrors() || r.otherSides != nil && r.otherSides.Failed()
 }
 
 // stopIfFailed returns the error of the context if that has ended, errReported if the run has failed, and else nil.
@@ -117,8 +117,8 @@ func finish[T any](r *run, result T, err error) (T, Diagnostics) {
 		cleanup()
 	}
 	var ofSides []diag.Part
-	if r.comparison != nil {
-		ofSides = r.comparison.Close()
+	if r.otherSides != nil {
+		ofSides = r.otherSides.Close()
 	}
 	if interrupted {
 		var none T

@@ -16,7 +16,8 @@ import (
 // This file has the steps that render, export and build share, in their order. [Render] lists them.
 //
 // A step reports problems to r.report. The first steps go on after an error in the workspace, so that one run finds as
-// many errors as it can. A step returns an error only if the next one cannot run.
+// many errors as it can. For the same reason merge stops only for real errors, not for the warnings of a strict run.
+// From findFiles on, both stop the command.
 
 // open finds the workspace, reads tailor.yaml and the image definitions, and lists the fragments.
 func (r *run) open() error {
@@ -45,7 +46,7 @@ func (r *run) planCells() error {
 		return err
 	}
 	if r.ChangedSince.Value != "" {
-		err := r.startComparison().KeepChanged(r.ctx, r.plan, r.ChangedSince)
+		err := r.openOtherSides().KeepChanged(r.ctx, r.plan, r.ChangedSince)
 		if err != nil || r.failed() {
 			return cmp.Or(err, errReported)
 		}
@@ -78,7 +79,8 @@ func (r *run) merge() (err error) {
 	return r.ctx.Err()
 }
 
-// check reports the findings of the lints. Those that are errors stop the command after findFiles has added its own.
+// check reports the findings of the lints; it has nothing to do with `--check`. Findings that are errors stop the
+// command after findFiles has added its own.
 func (r *run) check() error {
 	work.Begin(r.ctx, "looking for mistakes")
 	r.linter.Check(&r.report)
@@ -96,9 +98,9 @@ func (r *run) findFiles() error {
 // lock. For `--check` it also prints the differences.
 func (r *run) compare() (err error) {
 	o := r.renderOptions
-	r.want.Bundle, r.want.Force, r.want.Sync = r.bundle, o.Force, o.Sync
+	r.destination.Bundle, r.destination.Force, r.destination.Sync = r.bundle, o.Force, o.Sync
 	r.rendered = &Rendered{
-		Dir: r.want.Dir, Configs: r.bundle.Configs,
+		Dir: r.destination.Dir, Configs: r.bundle.Configs,
 		inputs: inputsOf(r.workspace, r.bundle, filepath.Clean), overlaps: r.bundle.Overlaps,
 	}
 	work.Begin(r.ctx, "comparing")

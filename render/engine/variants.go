@@ -97,8 +97,10 @@ func (r *run) openImageToEdit(v VariantOptions) (img *render.Image, err error) {
 		return nil, err
 	}
 	r.atEnd(r.workspace.Close)
+	if r.failed() {
+		return nil, errReported
+	}
 	switch images := r.workspace.Images; {
-	case r.failed():
 	case v.Image.Value != "":
 		img = r.workspace.FindImage(v.Image)
 	case len(images) == 1:

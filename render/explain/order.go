@@ -109,6 +109,7 @@ func (p Printer) mergeOrderOf(c *render.Cell) mergeOrder {
 	return out
 }
 
+// includes converts list, with its nested includes, to the form that is printed.
 func (p Printer) includes(list []directives.Include) []include {
 	out := make([]include, len(list))
 	for i, in := range list {
@@ -117,6 +118,7 @@ func (p Printer) includes(list []directives.Include) []include {
 	return out
 }
 
+// text formats o for the text output: the cell, its parents, and a numbered table of its layers and `--set` arguments.
 func (o mergeOrder) text() string {
 	head := "cell  " + strings.Join(o.Slugs, ", ")
 	if axes := o.Axes.String(); axes != "" {

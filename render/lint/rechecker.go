@@ -54,7 +54,8 @@ func (f *rechecker) check(n *yamltree.Node, rechecks []recheck) {
 // hadTemplate reports whether the source text of n contains a `${name}`.
 func hadTemplate(n *yamltree.Node) bool { return template.Is(n.Span.Text()) }
 
-func (f *rechecker) warn(message, help string, labels ...diag.Label) {
+// warnAfterFill records a [render.CodeAfterFill] warning. It appends "once `${...}` is filled in" to message.
+func (f *rechecker) warnAfterFill(message, help string, labels ...diag.Label) {
 	f.warnings = append(f.warnings, warning(render.CodeAfterFill, message+" once `${...}` is filled in", help, labels...))
 }
 
@@ -79,7 +80,7 @@ func (f *rechecker) checkDuplicates(list *yamltree.Node, keys []string, rechecks
 			first, item = item, first
 		}
 		if compared()[item.Span] && (hadTemplate(item) || hadTemplate(first)) {
-			f.warn(message, "write both in the same way: items are compared before names are filled in",
+			f.warnAfterFill(message, "write both in the same way: items are compared before names are filled in",
 				item.Label(""), first.Label("the other item"))
 		}
 	}
@@ -123,7 +124,7 @@ func (f *rechecker) checkRemoved(c recheck, removal, list *yamltree.Node, finder
 	}
 	for _, at := range finder.Find(filledIn) {
 		if item := list.Items[at]; f.layerIndex[item.Root()] < c.layer && (hadTemplate(item) || hadTemplate(removal)) {
-			f.warn("the list still has this item",
+			f.warnAfterFill("the list still has this item",
 				"write it as the list has it: items are compared before names are filled in",
 				removal.Label(""), item.Label("this one stays"))
 			return
@@ -140,7 +141,8 @@ func (f *rechecker) checkSorted(list *yamltree.Node, c recheck) {
 			continue
 		}
 		if last != nil && last.Value > item.Value && (hadTemplate(last) || hadTemplate(item)) {
-			f.warn("the list is not sorted", "write the items without names, in a fragment for each value, or remove `$sort`",
+			f.warnAfterFill("the list is not sorted",
+				"write the items without names, in a fragment for each value, or remove `$sort`",
 				c.node.Get(directives.KeySort).Label(""), last.Label("comes first"), item.Label("belongs before it"))
 			return
 		}

@@ -23,7 +23,7 @@ type item struct {
 	class *itemClass
 }
 
-// needsReplay reports whether the item is added to the list at p even if the list already has it.
+// mayRepeat reports whether the item is added to the list at p even if the list already has it.
 func (it item) mayRepeat(p directives.Place) bool {
 	return it.edit == "" && p.Appends() || alwaysAdds(it.edit)
 }

@@ -43,6 +43,7 @@ type lint struct {
 	config func(*Linter, render.Rendering)
 }
 
+// codes returns its arguments as a slice, to keep the rows of the lint table short.
 func codes(all ...diag.Code) []diag.Code { return all }
 
 // lints returns all lints in their order.

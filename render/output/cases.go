@@ -105,7 +105,7 @@ func (r *recordedSums) describes(text []byte, config *yamltree.Node) bool {
 
 // findOrphans returns the cases of the configs that no cell makes. Only a full run has any.
 func (c *comparison) findOrphans() (cases []*Case) {
-	if !c.want.Full || c.want.Record || c.root == nil {
+	if c.manifestOnly || !c.want.Full || c.want.Record || c.root == nil {
 		return nil
 	}
 	known := slices.Clone(c.wanted)

@@ -36,7 +36,7 @@ type comparison struct {
 	buildCopies func() map[string]string // memoizes readBuildCopies
 
 	orphans      []*Case // the exported configs that no cell makes
-	manifestOnly bool    // the cases were decided by the manifest alone, and orphans were not looked at
+	manifestOnly bool    // the cases are decided by the manifest alone, and there are no orphans
 }
 
 // Compare finds out what Apply would change in a directory. It changes nothing. If it returns diagnostics, the
@@ -48,7 +48,7 @@ func Compare(want Want) (*Changes, []diag.Diagnostic) {
 
 // CompareContext is like [Compare], but stops when ctx is done. The error is that of ctx.
 func CompareContext(ctx context.Context, want Want) (*Changes, []diag.Diagnostic, error) {
-	in := Inspect(ctx, want)
+	in := inspect(ctx, want, want.Review == nil)
 	in.decideByManifest()
 	return in.Changes(ctx)
 }
@@ -66,10 +66,14 @@ type Inspection struct {
 
 // Inspect reads a directory and its manifest, for a caller that knows more about exported configs than the manifest
 // does. Decide each of the Cases, then call [Inspection.Changes], which also closes the directory.
-func Inspect(ctx context.Context, want Want) *Inspection {
+func Inspect(ctx context.Context, want Want) *Inspection { return inspect(ctx, want, false) }
+
+// inspect implements [Inspect]. With manifestOnly it does not look for configs without a cell.
+func inspect(ctx context.Context, want Want, manifestOnly bool) *Inspection {
 	c := &comparison{
 		Changes:       &Changes{want: want, committed: layout.Owner(want.Command).IsCommitted(), prev: &bundle.Manifest{}},
 		atWantedPaths: bundle.FileSet{}, toRemove: map[string]bool{}, filesToRemove: map[string]bool{},
+		manifestOnly: manifestOnly,
 	}
 	c.buildCopies = sync.OnceValue(func() map[string]string { return readBuildCopies(want.Dir) })
 	in := &Inspection{comparison: c}

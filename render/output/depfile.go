@@ -59,6 +59,7 @@ func checkName(flag, name string) *diag.Diagnostic {
 	return nil
 }
 
+// depfileFault returns an error that points at name, the path of a dependency file or a stamp.
 func depfileFault(name, message, help string) *diag.Diagnostic {
 	d := diag.New(CodeDepfile, source.NewOutputPath(name).Whole(), message, help)
 	return &d

@@ -78,6 +78,7 @@ func PrivatePage(name string, content []byte, withheld fs.FileMode) error {
 	return replaceFile(name, content, withheld)
 }
 
+// isGeneratedPage reports whether the file name is readable and contains generatorTag.
 func isGeneratedPage(name string) bool {
 	old, err := os.ReadFile(name)
 	return err == nil && bytes.Contains(old, []byte(generatorTag))

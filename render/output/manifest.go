@@ -237,6 +237,7 @@ func (c *Changes) writeManifest(ctx context.Context, pending bool) error {
 	return nil
 }
 
+// filterChanges returns a new slice with the changes for which keep returns true.
 func filterChanges(files []*Change, keep func(*Change) bool) []*Change {
 	return slices.DeleteFunc(slices.Clone(files), func(ch *Change) bool { return !keep(ch) })
 }

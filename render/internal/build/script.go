@@ -78,6 +78,7 @@ func (b *builder) makeDirectories() bool {
 	return true
 }
 
+// logFile returns the path of the build log of slug: in b.Logs if that is set, and otherwise below b.Images.
 func (b *builder) logFile(slug string) string {
 	return filepath.Join(cmp.Or(b.Logs, filepath.Join(b.Images, logDir)), slug+".log")
 }

@@ -91,6 +91,8 @@ func (c *callBuilder) addFlag(name, value string) {
 	}
 }
 
+// addRPMSources adds a flag for each item of `rpmSources`, if the subcommand accepts that flag. It reports an empty
+// item, a URL, and a regular file other than a `.repo` file.
 func (c *callBuilder) addRPMSources() {
 	if !c.op.Accepts(ic.FlagRPMSource) {
 		return
@@ -109,6 +111,8 @@ func (c *callBuilder) addRPMSources() {
 	}
 }
 
+// addCompression adds the flag for the output's `cosiCompressionLevel`, if that is set. It reports an invalid level,
+// and a format that is not compressed.
 func (c *callBuilder) addCompression() {
 	n := c.Cell.Options(c.Output).Get(compressionKey)
 	if n.IsNull() {

@@ -133,6 +133,7 @@ func (c *callBuilder) checkPreview(preview, subject string, at diag.Label) {
 	}
 }
 
+// previewHelp returns the help that says how to enable the preview feature named preview.
 func previewHelp(preview string) string {
 	return "write `" + string(ic.FieldPreviews) + ": [" + preview + "]` in `config`"
 }

@@ -125,6 +125,7 @@ func assignLocks(calls []Call) {
 	}
 }
 
+// shortHash returns the first 12 hexadecimal digits of the SHA-256 of text.
 func shortHash(text string) string { return bundle.Sum([]byte(text))[:12] }
 
 // sideOutput is a directory into which a call writes files besides its image: files to sign, or the SELinux policy.

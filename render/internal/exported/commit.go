@@ -130,7 +130,7 @@ func exportPath(o bundle.Options, c render.Rendering) string {
 // absolute, without symbolic links.
 func (h *history) readFile(commit, name string) []byte {
 	if h.treeCommit != commit {
-		h.close()
+		h.closeTree()
 		h.tree, _ = h.repo.Open(h.ctx, commit)
 		h.treeCommit = commit
 	}

@@ -109,7 +109,7 @@ func (r *Review) Compare(ctx context.Context, want output.Want) (*output.Changes
 }
 
 // Close stops the git processes of the review and deletes their temporary files.
-func (r *Review) Close() { r.history.close() }
+func (r *Review) Close() { r.history.closeTree() }
 
 // FindingFor returns the finding for name, a path in the export directory, or nil.
 func (r *Review) FindingFor(name string) *Finding { return r.findings[name] }

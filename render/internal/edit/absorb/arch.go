@@ -18,7 +18,7 @@ import (
 )
 
 // ensureArchAxis prepares the image of the new config c for the architecture in c's file name. Where needed, it adds an
-// `arch` axis and turns `fileParamValue` into a param. No existing slug or file name changes.
+// `arch` axis and turns `fileName` into a param. No existing slug or file name changes.
 func (r *run) ensureArchAxis(ctx context.Context, c *record) error {
 	arch, _ := importer.Arch(".", layout.Stem(filepath.Base(c.Path)))
 	g, err := r.guessCell(c)
@@ -106,7 +106,7 @@ func withArchAxis(def *yamltree.Node, arch string) *yamltree.Node {
 	return def
 }
 
-// withFileParam returns a definition whose `fileParamValue` is a param, with the old name as its default.
+// withFileParam returns a definition whose `fileName` is a param, with the old name as its default.
 func withFileParam(def *yamltree.Node, like render.Rendering) *yamltree.Node {
 	param, old := "file", def.Get("fileName")
 	for like.Names().Params.Get(param) != nil || def.Get("matrix").Get(param) != nil {

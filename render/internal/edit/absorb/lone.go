@@ -21,7 +21,7 @@ import (
 const firstAxis = "variant"
 
 // findCell is like guessCell, but first changes the image definition if it cannot express the new config c: it may add
-// the axis `arch` or `variant`, or change `fileParamValue`.
+// the axis `arch` or `variant`, or change `fileName`.
 func (r *run) findCell(ctx context.Context, c *record) (cellGuess, error) {
 	if lone, ok := r.loneConfig(c); !ok || differInArch(c, lone) {
 		if err := r.ensureArchAxis(ctx, c); err != nil {
@@ -55,7 +55,7 @@ func differInArch(c *record, other render.Rendering) bool {
 }
 
 // loneConfig returns the config most similar to c, among the images that c may belong to and that have no axes and a
-// literal `fileParamValue`.
+// literal `fileName`.
 func (r *run) loneConfig(c *record) (lone render.Rendering, ok bool) {
 	content, best := items.ContentOf(c.want), -1.0
 	for _, o := range r.now.configs {
@@ -72,7 +72,7 @@ func (r *run) loneConfig(c *record) (lone render.Rendering, ok bool) {
 }
 
 // extendLoneImage lets an image whose only config is lone render the new config c. If lone was deleted,
-// `fileParamValue` becomes c's name. Otherwise the image gets the axis `variant`, whose values are the file names.
+// `fileName` becomes c's name. Otherwise the image gets the axis `variant`, whose values are the file names.
 func (r *run) extendLoneImage(ctx context.Context, c *record, lone render.Rendering) error {
 	e, extension := r.editor(lone.Cell.Image.Name), path.Ext(lone.Output.File)
 	named := func(def *yamltree.Node, name string) *yamltree.Node {

@@ -16,8 +16,8 @@ import (
 	"tailor/render/internal/edit/cover"
 )
 
-// fileParam splits a `fileParamValue` that is one param and an optional extension: for `${file}.yaml` it returns "file"
-// and ".yaml". For any other `fileParamValue`, including an axis or a built-in name, it returns empty strings.
+// fileParam splits a `fileName` that is one param and an optional extension: for `${file}.yaml` it returns "file"
+// and ".yaml". For any other `fileName`, including an axis or a built-in name, it returns empty strings.
 func fileParam(img *render.Image) (param, extension string) {
 	n := img.Node().Get("fileName")
 	if n == nil {

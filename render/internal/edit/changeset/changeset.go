@@ -64,7 +64,7 @@ func (s *Set) loadFile(name string) (*Change, error) {
 	if c := s.files[name]; c != nil {
 		return c, nil
 	}
-	err := s.inRoot(func(root *os.Root) error {
+	err := s.withRoot(func(root *os.Root) error {
 		raw, info, err := readFile(root, name)
 		if errors.Is(err, syscall.ENOTDIR) {
 			for errors.Is(err, syscall.ENOTDIR) {
@@ -121,10 +121,13 @@ func (s *Set) Write(name string, content []byte) error {
 }
 
 // Create adds a file that must not exist, with the line ends of the workspace.
-func (s *Set) Create(name string, content []byte) error { return s.create(name, s.InStyle(content)) }
+func (s *Set) Create(name string, content []byte) error {
+	return s.createVerbatim(name, s.InStyle(content))
+}
 
-func (s *Set) create(name string, content []byte) error {
-	if there, _ := s.Read(name); there != nil || s.IsLink(name) { // Write returns the error
+// createVerbatim is like [Set.Create], but keeps the line ends of content. A nil content creates an empty file.
+func (s *Set) createVerbatim(name string, content []byte) error {
+	if existing, _ := s.Read(name); existing != nil || s.IsLink(name) { // Write returns a read error again
 		return s.Fault(name, fs.ErrExist)
 	}
 	return s.Write(name, append([]byte{}, content...))
@@ -150,7 +153,7 @@ func (s *Set) Copy(from, to string) error {
 	if c.After == nil {
 		return s.Fault(from, ErrChanged)
 	}
-	if err := s.create(to, c.After); err != nil {
+	if err := s.createVerbatim(to, c.After); err != nil {
 		return err
 	}
 	twin := s.files[to]

@@ -25,7 +25,7 @@ const stagingName = bundle.Reserved + "new"
 // Check returns an error if the changes cannot be written, for example because a file was modified after the set read
 // it.
 func (s *Set) Check() error {
-	return s.inRoot(func(root *os.Root) error {
+	return s.withRoot(func(root *os.Root) error {
 		for _, name := range slices.Sorted(maps.Keys(s.files)) {
 			c := s.files[name]
 			if !sameContent(c.Before, c.After) {
@@ -50,7 +50,7 @@ func (s *Set) Commit(ctx context.Context) error {
 	if err := s.Check(); err != nil {
 		return err
 	}
-	return s.inRoot(func(root *os.Root) error {
+	return s.withRoot(func(root *os.Root) error {
 		if err := writeJournal(root, changes); err != nil {
 			return s.Fault(changes[0].Path, err)
 		}
@@ -65,7 +65,8 @@ func (s *Set) Commit(ctx context.Context) error {
 	})
 }
 
-func (s *Set) inRoot(do func(*os.Root) error) error {
+// withRoot opens the workspace directory as an [os.Root], calls do with it, and closes it.
+func (s *Set) withRoot(do func(*os.Root) error) error {
 	root, err := os.OpenRoot(s.place.Dir)
 	if err != nil {
 		return s.Fault(".", err)
@@ -150,7 +151,7 @@ func (c Change) install(root *os.Root, staged string) error {
 // checkApplicable returns an error if c's file is among git's own files, is a symbolic link, or does not have the
 // content c.Before.
 func (c Change) checkApplicable(root *os.Root) error {
-	if inGit(root, c.Path) {
+	if inGitDir(root, c.Path) {
 		return errGit
 	}
 	if _, err := root.Readlink(c.Path); err == nil {
@@ -163,6 +164,7 @@ func (c Change) checkApplicable(root *os.Root) error {
 	return err
 }
 
-func inGit(root *os.Root, name string) bool {
+// inGitDir reports whether name, relative to root, leads into a `.git` directory once links are resolved.
+func inGitDir(root *os.Root, name string) bool {
 	return render.InGit(render.WithoutLinks(filepath.Join(root.Name(), name)))
 }

@@ -27,7 +27,7 @@ const Journal = bundle.Reserved + "journal.json"
 // Unfinished returns a diagnostic if the workspace has a journal: an error if the sources are half changed, and
 // otherwise a warning.
 func (s *Set) Unfinished() (found []diag.Diagnostic) {
-	_ = s.inRoot(func(root *os.Root) error { // whoever reads the workspace reports a root that cannot be opened
+	_ = s.withRoot(func(root *os.Root) error { // whoever reads the workspace reports a root that cannot be opened
 		changes, err := readJournal(root)
 		if changes == nil && err == nil {
 			return nil
@@ -38,7 +38,7 @@ func (s *Set) Unfinished() (found []diag.Diagnostic) {
 				"to keep the files as they are, remove `"+s.Shown(Journal)+"`")
 		if p := progressOf(root, changes); err != nil {
 			d.Help = "this file is damaged: check your sources, and remove it"
-		} else if p.isHalfway() {
+		} else if p.isHalfApplied() {
 			d.Severity, d.Notes = diag.Error, s.progressNotes(p)
 		}
 		found = append(found, d)
@@ -57,7 +57,7 @@ func CheckHalfCreated(dir string, found render.Place) error {
 			continue
 		}
 		var changes []Change
-		_ = New(render.Place{Dir: up}).inRoot(func(root *os.Root) (err error) { // a damaged one has no changes
+		_ = New(render.Place{Dir: up}).withRoot(func(root *os.Root) (err error) { // a damaged one has no changes
 			changes, err = readJournal(root)
 			return err
 		})
@@ -84,6 +84,7 @@ type progress struct {
 	unfinished        bool     // some change was not applied, possibly to a file that was edited since
 }
 
+// progressOf compares each of changes with its file in root, to find out which are applied, pending, or edited since.
 func progressOf(root *os.Root, changes []Change) (p progress) {
 	for i, c := range changes {
 		switch {
@@ -104,7 +105,8 @@ func progressOf(root *os.Root, changes []Change) (p progress) {
 	return p
 }
 
-func (p progress) isHalfway() bool {
+// isHalfApplied reports whether the run applied some of its changes, but not all.
+func (p progress) isHalfApplied() bool {
 	return len(p.applied)+len(p.appliedThenEdited) > 0 && p.unfinished
 }
 
@@ -118,10 +120,12 @@ func isStaged(root *os.Root, name string, index int) bool {
 	return err == nil
 }
 
+// reversed returns the change that undoes c.
 func (c Change) reversed() Change {
 	return Change{Path: c.Path, Before: c.After, After: c.Before, Mode: c.Mode, Owner: c.Owner}
 }
 
+// progressNotes returns notes for a diagnostic that list the applied, pending and edited files of p.
 func (s *Set) progressNotes(p progress) (notes []string) {
 	for i, files := range [][]Change{p.applied, p.pending, p.editedSince} {
 		if len(files) > 0 {
@@ -150,6 +154,8 @@ func readJournal(root *os.Root) (changes []Change, _ error) {
 	return changes, err
 }
 
+// writeJournal writes changes to [Journal] atomically, through a temporary file that is synced and then renamed. It
+// fails if the temporary file exists.
 func writeJournal(root *os.Root, changes []Change) error {
 	file, err := root.OpenFile(tempPath(Journal), os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if err != nil {
@@ -166,7 +172,7 @@ func writeJournal(root *os.Root, changes []Change) error {
 func closeJournal(root *os.Root, changes []Change) error {
 	dirs := map[string]bool{}
 	for _, c := range changes {
-		if inGit(root, c.Path) {
+		if inGitDir(root, c.Path) {
 			continue
 		}
 		_ = root.Remove(tempPath(c.Path))

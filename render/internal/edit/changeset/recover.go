@@ -23,7 +23,7 @@ import (
 func (s *Set) Begin(ctx context.Context, notify func(string)) (release func(), _ error) {
 	const patience = 30 * time.Second
 	release = dirlock.Try(ctx, s.place.Dir, patience)
-	if err := s.inRoot(func(root *os.Root) error { return s.recoverRun(ctx, root, notify) }); err != nil {
+	if err := s.withRoot(func(root *os.Root) error { return s.recoverRun(ctx, root, notify) }); err != nil {
 		release()
 		return nil, err
 	}
@@ -42,7 +42,7 @@ func (s *Set) recoverRun(ctx context.Context, root *os.Root, notify func(string)
 	}
 	p := progressOf(root, changes)
 	did := "removed the journal of a stopped run; the sources stay as they are"
-	if p.isHalfway() {
+	if p.isHalfApplied() {
 		if why, help := s.rollbackObstacle(ctx, p); why != "" {
 			d := diag.New(render.CodeUnfinished, source.NewPath(Journal).Whole(),
 				"a stopped run has changed a part of the sources, and "+why,

@@ -136,7 +136,7 @@ type group struct {
 	pending map[*Cell]*change // the change of each cell that still needs it
 	records []editRecord      // where the edits for this change were made
 
-	fragments map[*Cell]*Layer // see [Draft.inNewFragments]
+	newFragment *Layer // see [Draft.firstOfEachFragment]
 
 	label string // the text of the report if first is nil: for a comment or a [Step]
 }

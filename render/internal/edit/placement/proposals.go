@@ -1,6 +1,7 @@
 package placement
 
 import (
+	"iter"
 	"slices"
 
 	"tailor/internal/yamltree"
@@ -85,19 +86,23 @@ func (d *Draft) inPartialLayers(g *group, ch *change) (edits []edit) {
 	return edits
 }
 
-// inNewFragments divides the cells that are left among fragments, and proposes overrides in each for its first cell.
-func (d *Draft) inNewFragments(g *group, ch *change) []edit {
-	if g.fragments == nil {
-		g.fragments = map[*Cell]*Layer{}
-		for _, l := range d.exactLayers(g) {
-			g.fragments[l.Cells[0]] = l
+// firstOfEachFragment divides the cells that still need the change among fragments, and yields the change of the first
+// cell of each, in the order of the merge. It sets g.newFragment before it yields.
+func (d *Draft) firstOfEachFragment(g *group) iter.Seq[*change] {
+	return func(yield func(*change) bool) {
+		if len(g.pending) == 0 {
+			return
+		}
+		for _, g.newFragment = range d.exactLayers(g) {
+			if ch := g.pending[g.newFragment.Cells[0]]; ch != nil && !yield(ch) {
+				return
+			}
 		}
 	}
-	if l := g.fragments[ch.cell]; l != nil {
-		return d.overrides(ch, l)
-	}
-	return nil
 }
+
+// inNewFragment proposes overrides in the fragment that [Draft.firstOfEachFragment] has chosen.
+func (d *Draft) inNewFragment(g *group, ch *change) []edit { return d.overrides(ch, g.newFragment) }
 
 // exactLayers returns layers, new or existing, that together apply to exactly the cells that still need the change.
 func (d *Draft) exactLayers(g *group) []*Layer {
