@@ -291,7 +291,7 @@ func inheritVia(first, n *yamltree.Node) *yamltree.Node {
 
 // Kind returns the kind of the value that the contribution makes or edits.
 func (c Contribution) Kind() yamltree.Kind {
-	if IsDirective(c.Node) {
+	if c.Node.Has(yamltree.HasDirective) && IsDirective(c.Node) {
 		return yamltree.List // only edits of lists are left when kinds are compared
 	}
 	return c.Node.Kind

@@ -143,8 +143,8 @@ func (e *editor) valueEnd(s slot) int {
 	return s.Value.Span.End
 }
 
-// editBracketLines is like editBrackets, for brackets in which each member has its own lines. An appended last member
-// gets a trailing comma only if the previous last member had one.
+// editBracketLines adds and removes the members of a `[...]` or `{...}` in which each member has its own lines. An
+// appended last member gets a trailing comma only if the previous last member had one.
 func (e *editor) editBracketLines(slots []slot, p editPlan) {
 	hasComma := func(s slot) bool { return e.nextIsOneOf(e.skipBlanks(s.Value.Span.End), ",") }
 	column, endsInComma := e.column(slots[0].head), hasComma(slots[len(slots)-1])

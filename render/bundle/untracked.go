@@ -35,7 +35,8 @@ func (c *Config) Untracked() []Untracked {
 	return c.inputs.untracked
 }
 
-// noteUntracked records the files that r names but that the digest omits. name is the bundle path of r.
+// noteUntracked records the files that r names and that can change without changing the digest: generated ones, and
+// those outside the bundle. See [Untracked]. name is the bundle path of r.
 func (s *search) noteUntracked(r request, name string) {
 	for _, p := range s.problems {
 		if r.kind.isDeclared() && (p.code == render.CodeAssetOutside || path.IsAbs(p.shown)) {

@@ -67,6 +67,12 @@ type Effect struct {
 // Affected says which images must be built again. [Options.Names] may also have files in place of revisions.
 func Affected(ctx context.Context, o Options, c CompareOptions) (*Effect, Diagnostics) {
 	r := newRun(ctx, o)
+	effect, err := r.affected(c)
+	return finish(r, effect, err)
+}
+
+// affected is the only step of [Affected].
+func (r *run) affected(c CompareOptions) (*Effect, error) {
 	effect, err := r.openOtherSides().Affected(r.ctx, compare.Range{From: c.From, To: c.To})
-	return finish(r, (*Effect)(effect), err)
+	return (*Effect)(effect), err
 }

@@ -14,6 +14,7 @@ import (
 )
 
 // This file has the steps that render, export and build share, in their order. [Render] lists them.
+// outputdir.go has the details of compare and write.
 //
 // A step reports problems to r.report. The first steps go on after an error in the workspace, so that one run finds as
 // many errors as it can. For the same reason merge stops only for real errors, not for the warnings of a strict run.
@@ -63,7 +64,7 @@ func (r *run) planCells() error {
 // notes the paths in it. check and findFiles complete the last two.
 func (r *run) merge() (err error) {
 	r.linter = lint.New(r.workspace, r.plan)
-	r.plan.CheckFiles(r.bundleOptions.Flat)
+	r.plan.CheckFiles(r.bundleOptions.Flat) // no two configs may have one path
 	if r.report.Errors() > 0 {
 		r.plan.Stream(func(int, int, render.Rendering) {}) // finds more errors
 		return errReported
@@ -72,7 +73,7 @@ func (r *run) merge() (err error) {
 		return err
 	}
 	r.atEnd(r.collector.Bundle.Close)
-	r.plan.Stream(r.collector.Add)
+	r.plan.Stream(r.collector.Add) // the merge itself
 	if r.report.Errors() > 0 {
 		return errReported
 	}

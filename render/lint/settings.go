@@ -12,8 +12,8 @@ import (
 	"tailor/render"
 )
 
-// idlePolicies warns of policies that apply to no value of any image that has them.
-func (l *Linter) idlePolicies() {
+// warnUnusedPolicies warns of the policies under `merge:` that apply to no value of any image that has them.
+func (l *Linter) warnUnusedPolicies() {
 	idle := map[source.Span]diag.Diagnostic{}
 	applies, hasGuess := map[source.Span]bool{}, map[source.Span]bool{}
 	for _, img := range l.plan.Images() {
@@ -43,7 +43,8 @@ func policyPattern(p directives.Policy) yamltree.Path {
 	return append(yamltree.Path{}.Key("config"), p.At...)
 }
 
-// matchesPolicy reports whether any document has a value that p applies to.
+// matchesPolicy reports whether a source of the image has a value at the path of the merge policy p, and of the kind
+// that p controls: a list or a scalar.
 func (o *outline) matchesPolicy(p directives.Policy) bool {
 	pattern := policyPattern(p)
 	if !slices.ContainsFunc(pattern, func(s yamltree.Step) bool { return s.Index < 0 && s.Wild != yamltree.One }) {

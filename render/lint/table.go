@@ -117,7 +117,7 @@ func sourceLints() []lint {
 			image: (*Linter).neverApplies,
 		},
 		{codes: codes(render.CodeFeatureWithoutFile), doc: "a feature without a file", image: (*Linter).featureWithoutFile},
-		{codes: codes(render.CodeIdlePolicy), doc: "a policy for no value", finish: (*Linter).idlePolicies},
+		{codes: codes(render.CodeIdlePolicy), doc: "a policy for no value", finish: (*Linter).warnUnusedPolicies},
 		{
 			codes: codes(render.CodeForeignOperator), doc: "a name or a removal as other tools write it",
 			merge: (*Linter).negatedItems, document: (*Linter).checkForeignVars,

@@ -22,7 +22,8 @@ type generatedInput struct {
 	isImage bool
 }
 
-// contains reports whether name is g.path or lies below it, and matches g.glob if there is one.
+// contains reports whether name is g.path or lies below it. With a glob, name must be, or lie in, an entry of g.path
+// that matches the glob and is not hidden.
 func (g generatedInput) contains(name string) bool {
 	rel, err := filepath.Rel(g.path, name)
 	first, _, _ := strings.Cut(rel, "/")

@@ -133,7 +133,7 @@ func (s *Set) createVerbatim(name string, content []byte) error {
 	return s.Write(name, append([]byte{}, content...))
 }
 
-// Delete removes a file, and the directories that become empty.
+// Delete marks a file for deletion. Commit removes it, and the directories that become empty.
 func (s *Set) Delete(name string) error { return s.Write(name, nil) }
 
 // Move renames the file from to the path to, which must not exist.
