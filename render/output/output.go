@@ -5,6 +5,8 @@
 //	changes, faults := output.Compare(output.Want{Bundle: b, Dir: "out", Command: "render", Full: true})
 //	err := changes.Apply(ctx, nil)
 //
+// For exported configs, which people may edit, [Inspect] lets the caller decide about each file that differs.
+//
 // Files that are up to date are not touched. Each other file is written under a temporary name and then renamed, so at
 // any moment it is either the old or the new one. A manifest lists what tailor wrote, with hashes. All other files, and
 // those that were edited, belong to the user. Nothing is written outside of the directory, not even through symbolic

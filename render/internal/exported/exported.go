@@ -6,7 +6,7 @@
 //
 //  1. The record of the last export, absorb or import in this checkout, until HEAD moves (record.go).
 //  2. The commits (history.go).
-//  3. The manifest, which has one hash for the whole config (package output).
+//  3. The manifest, which has one hash for the whole config (judge.go).
 //
 // The sources win only if their change is unlikely to be an accident (divergence.go). Otherwise the user is asked
 // (questions.go).

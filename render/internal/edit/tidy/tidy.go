@@ -3,16 +3,15 @@
 // Package placement makes each change with the fewest lines, which often is an override. Many of those make sources
 // that nobody can read. So this package does some work before it, and some after:
 //
-//	layouts.go  keeps disk layouts whole: another value is a param, other partitions are another file
-//	            (params.go, layoutfiles.go)
-//	variant.go  writes the fragment of a new variant at once, by restate.go
-//	parts.go    lets a variant use a part that it has, and inline one that it mostly overrides
-//	lists.go    edits an inherited list instead of replacing it
-//	barriers.go reports the overrides that still hide an inherited list
-//	move.go     moves a value down that many cells override, and one up that all have
-//	redundant.go     removes overrides that do nothing
-//	removed.go  does the same after cells are removed
-//	comments.go moves comments with their values
+//	layouts.go    keeps disk layouts whole: another value is a param (params.go), other partitions are another file
+//	variant.go    writes the fragment of a new variant at once, with restate.go
+//	parts.go      lets a variant use a part that it has, and inline one that it mostly overrides
+//	lists.go      edits an inherited list instead of replacing it
+//	barriers.go   reports the overrides that still hide an inherited list
+//	move.go       moves a value down that many cells override, and one up that all have
+//	redundant.go  removes overrides that do nothing
+//	removed.go    does the same after cells are removed
+//	comments.go   moves comments with their values
 //
 // It looks only at the values that the edits touch (facts.go). Each step is a proposal that the draft checks by
 // merging, and none is needed for the right data: where a step fails, the override stays. For a new variant no step
