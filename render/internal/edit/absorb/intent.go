@@ -46,7 +46,7 @@ func (r *run) goals() map[string]prove.Goal {
 	for _, c := range r.now.all {
 		slug, rec := c.Output.Slug, r.bySlug[c.Output.Slug]
 		var g prove.Goal
-		if !rec.isNew() && !r.isNewCell(c.Cell) {
+		if !r.isNewCell(c.Cell) {
 			g.Was = r.oldSlugOf(slug)
 		}
 		if rec != nil {

@@ -89,6 +89,7 @@ func (r *run) extendLoneImage(ctx context.Context, c *record, lone render.Render
 	slug := matrix.Slug(e.Image.Name, cell, lone.Cell.Arch, lone.Output.Format)
 	r.printFor(c, "new axis `%s`; the slug %s becomes %s", firstAxis, lone.Output.Slug, slug)
 	r.changeSlug(lone.Output.Slug, slug)
+	r.extendCells(e.Image.Name, 0, cell[0])
 	axes := yamledit.Map(firstAxis, yamledit.Inline(yamledit.List(yamledit.String(cell[0].Value))))
 	return r.reopen(ctx, e.EditDefinition(func(def *yamltree.Node) *yamltree.Node {
 		def = yamledit.With(named(def, template.Ref(firstAxis)+extension), yamledit.Keys("matrix"), nil)

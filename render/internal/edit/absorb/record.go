@@ -41,7 +41,7 @@ type record struct {
 }
 
 // isNew reports whether the config is a new one that has got its cell.
-func (c *record) isNew() bool { return c != nil && (c.fate == created || c.fate == renamed) }
+func (c *record) isNew() bool { return c.fate == created || c.fate == renamed }
 
 // track adds a record to the run.
 func (r *run) track(c *record) {
