@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"tailor/internal/diag"
+	"tailor/internal/screen"
 	"tailor/internal/yamltree"
 )
 
@@ -192,7 +193,7 @@ func truncate(text string) string {
 	line, _, more := strings.Cut(text, "\n")
 	columns := 0
 	for i, r := range line {
-		columns += max(1, diag.Width(string(r)))
+		columns += max(1, screen.Width(string(r)))
 		if columns > longest {
 			return line[:i] + "..."
 		}

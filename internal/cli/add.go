@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"fmt"
+	"strings"
 
 	"tailor/internal/diag"
 	"tailor/render/engine"
@@ -18,16 +19,21 @@ func (s *run) printSummary(summary *engine.Summary, diags engine.Diagnostics) er
 	if s.diags = diags; summary == nil {
 		return nil
 	}
-	fmt.Fprint(s.out, summary.Text)
+	for _, paragraph := range strings.SplitAfter(summary.Text, "\n\n") {
+		if !strings.HasPrefix(paragraph, "--- ") { // the diff of a dry run is the user's own text
+			paragraph = s.outTerminal.Fit(diag.KeepLocation(s.style, paragraph))
+		}
+		fmt.Fprint(s.out, paragraph)
+	}
 	if len(summary.Next) > 0 && !s.isOn("quiet") {
 		var t diag.Table
 		for _, next := range summary.Next {
-			t.Add("  "+next.Command, next.Purpose)
+			t.Add("  "+diag.CommandFromStart(s.style, next.Command), next.Purpose)
 		}
-		fmt.Fprintf(s.out, "\nnext:\n%s", &t)
+		s.printText("\nnext:\n" + t.String())
 	}
 	if summary.Hint != "" {
-		fmt.Fprintln(s.out, "\n"+summary.Hint)
+		s.printText("\n" + diag.KeepLocation(s.style, summary.Hint) + "\n")
 	}
 	return s.out.Flush()
 }

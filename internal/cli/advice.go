@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"fmt"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -28,7 +27,7 @@ func (s *run) printFixSteps(r *engine.Rendered, foreign int) {
 		if foreign > 0 {
 			also = ", and overwrites " + diag.Count(foreign, "file") + " that tailor did not write"
 		}
-		fmt.Fprintf(s.err, "`%s` brings it up to date%s\n", s.fixCommand(foreign > 0), also)
+		s.printNote("`" + s.fixCommand(foreign > 0) + "` brings it up to date" + also)
 		return
 	}
 	absorb := "`" + s.commandForExport("absorb") + "`"
@@ -71,9 +70,9 @@ func (s *run) printStep(title string, files []string, lines ...string) {
 	if len(files) == 0 {
 		return
 	}
-	fmt.Fprintf(s.err, "%s: %s\n", title, diag.Clean(diag.JoinFirst(3, files)))
+	s.printNote(title + ": " + diag.Clean(diag.JoinFirst(3, files)))
 	for _, line := range lines {
-		fmt.Fprintln(s.err, "  "+diag.Clean(line))
+		s.printNote("  " + diag.Clean(line))
 	}
 }
 

@@ -72,7 +72,7 @@ func (s *run) printCounts(changes *output.Changes, classify func(*output.Change)
 			t.Add(row...)
 		}
 	}
-	fmt.Fprint(s.err, &t)
+	s.printNote(t.String())
 }
 
 // printFileActions prints what was done, or would be done, with each file below dir. It skips unchanged files unless

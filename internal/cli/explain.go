@@ -7,6 +7,9 @@ import (
 )
 
 func (s *run) explain(ctx context.Context) error {
+	if s.asksForCode(ctx) {
+		return s.explainCode(s.posArgs[0])
+	}
 	s.checkExclusive("path", "blame", "with-config")
 	o := engine.ExplainOptions{Path: s.flagArg("path"), Configs: s.isOn("blame") || s.isOn("with-config")}
 	e, ok := callEngine(ctx, s, engine.Explain, o)
@@ -17,16 +20,16 @@ func (s *run) explain(ctx context.Context) error {
 	p.Color, p.JSON = s.useColor(s.streams.Out), s.flagValue("format") == "json"
 	switch {
 	case s.isOn("with-config"):
-		return p.Configs(s.out, e.Cells, e.Renderings)
+		return p.Configs(s.colorOut(), e.Cells, e.Renderings)
 	case s.isOn("blame"):
-		return p.Blame(s.status.wrapWriter(s.streams.Out), e.Renderings) // s.out would escape the colors
+		return p.Blame(s.colorOut(), e.Renderings)
 	case e.Path.Value != "":
-		_, err := p.Paths(s.out, e.Renderings, e.Steps)
+		_, err := p.Paths(s.screenOut(), e.Renderings, e.Steps)
 		return err
 	case s.flagValue("format") == "mermaid":
 		return p.Mermaid(s.out, e.Cells)
 	}
-	return p.Order(s.out, e.Cells)
+	return p.Order(s.screenOut(), e.Cells)
 }
 
 // checkExplainFlags reports flags of `tailor explain` that conflict, and returns whether the run is still free of

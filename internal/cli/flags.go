@@ -1,8 +1,6 @@
 package cli
 
 import (
-	"fmt"
-
 	ucli "github.com/urfave/cli/v2"
 
 	"tailor/render"
@@ -162,6 +160,3 @@ func (s *run) editOptions() engine.Options {
 	o.Notify = s.printNote
 	return o
 }
-
-// printNote prints a line to standard error.
-func (s *run) printNote(text string) { fmt.Fprintln(s.err, text) }

@@ -2,8 +2,8 @@ package cli
 
 import (
 	"context"
-	"fmt"
 
+	"tailor/internal/diag"
 	"tailor/render"
 	"tailor/render/engine"
 	"tailor/render/importer"
@@ -20,6 +20,6 @@ func (s *run) importConfigs(ctx context.Context) error {
 // suggestImport recommends `tailor import` below the main help, if the current directory has configs but no workspace.
 func (s *run) suggestImport() {
 	if _, err := render.Find("."); err != nil && importer.ConfigsIn(".") {
-		fmt.Fprintln(s.out, "\nThere are configs here: `tailor import .` makes an image of them.")
+		s.printText(diag.KeepLocation(s.style, "\nThere are configs here. To turn them into an image, run `tailor import .`.\n"))
 	}
 }

@@ -3,7 +3,6 @@ package cli
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"strconv"
 	"strings"
 
@@ -31,7 +30,7 @@ func (s *run) list(ctx context.Context) error {
 		}
 		t.Add(img.Image, strconv.Itoa(img.Cells), joinOrDash(img.Axes.AxisNames(), ","), joinOrDash(notes, ","), img.Path)
 	}
-	fmt.Fprint(s.out, &t)
+	s.printText(t.String())
 	return nil
 }
 

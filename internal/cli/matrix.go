@@ -58,7 +58,7 @@ func (s *run) printCells(ctx context.Context, format string) error {
 	for _, j := range list {
 		t.Add(j.Slug, j.Image, j.Arch, j.Format, cmp.Or(strings.ReplaceAll(j.Axes.String(), ", ", ","), "-"))
 	}
-	fmt.Fprint(s.out, &t)
+	s.printText(t.String())
 	return nil
 }
 

@@ -52,7 +52,7 @@ func (s *run) printDetails(d *engine.ImageDetails) {
 	for _, axis := range d.Axes {
 		t.Add("axis", axis.Name+" "+strings.Join(axis.Values, " "))
 	}
-	fmt.Fprint(s.out, &t)
+	s.printText(t.String())
 	if len(d.Fragments) > 0 {
 		fmt.Fprint(s.out, "\nfragments, in the order of the merge:\n")
 	}
@@ -63,7 +63,7 @@ func (s *run) printDetails(d *engine.ImageDetails) {
 		}
 		t.Add("  "+strconv.Itoa(i+1), f.Path, f.Reason)
 	}
-	fmt.Fprint(s.out, &t)
+	s.printText(t.String())
 }
 
 // showCell prints the merge order of a cell and, unless isJSON is true, its config.
@@ -75,5 +75,5 @@ func (s *run) showCell(ctx context.Context, isJSON bool) error {
 	if e.Printer.JSON = isJSON; isJSON {
 		return e.Printer.Order(s.out, e.Cells)
 	}
-	return e.Printer.Configs(s.out, e.Cells, e.Renderings)
+	return e.Printer.Configs(s.colorOut(), e.Cells, e.Renderings)
 }

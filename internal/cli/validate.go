@@ -2,7 +2,6 @@ package cli
 
 import (
 	"context"
-	"fmt"
 
 	"tailor/internal/diag"
 	"tailor/render/engine"
@@ -19,7 +18,7 @@ func (s *run) validate(ctx context.Context) error {
 		for _, img := range images {
 			t.Add(img.Image, diag.Count(img.Cells, "cell")+" valid")
 		}
-		fmt.Fprint(s.out, &t)
+		s.printText(t.String())
 	}
 	return nil
 }

@@ -9,6 +9,7 @@ import (
 
 	"tailor/internal/diag"
 	"tailor/internal/relpath"
+	"tailor/internal/screen"
 	"tailor/render/engine"
 )
 
@@ -20,7 +21,7 @@ func (s *run) watch(ctx context.Context) {
 			s.printWriteSummary(r, !isRerun)
 		}
 		var problems strings.Builder
-		_ = round.Diagnostics.Print(&problems, s.style) // a Builder does not fail
+		_ = round.Diagnostics.Print(screen.Writer{Writer: &problems, Terminal: s.err.Terminal}, s.style) // a Builder does not fail
 		line := ""
 		switch {
 		case s.isOn("quiet"):
@@ -30,7 +31,7 @@ func (s *run) watch(ctx context.Context) {
 			line = "watching `" + diag.Clean(relpath.FromCwd(round.Root)) + "`, until Ctrl-C\n"
 		}
 		if line != "" || problems.String() != lastProblems {
-			fmt.Fprint(s.err, problems.String()+line)
+			fmt.Fprint(s.err, problems.String()+s.err.Fit(line))
 		}
 		isRerun, failed, lastProblems = true, round.Diagnostics.Err() != nil, problems.String()
 	})

@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"tailor/internal/screen"
 	"tailor/internal/source"
 )
 
@@ -48,6 +49,9 @@ type Printer struct {
 	// All disables grouping and truncation. Without it, [Text] groups the diagnostics that have the same cause, and all
 	// formats except [JSON] stop after 100 diagnostics.
 	All bool
+	// StartDir and Manifest are the values of the user's `-C` and `--manifest`, quoted for a shell. The commands that a
+	// help or a note suggests repeat them.
+	StartDir, Manifest string
 }
 
 // Part is a list of diagnostics with their printer.
@@ -61,12 +65,12 @@ const maxPrinted = 100
 
 // Print writes the diagnostics of one or several workspaces in the given order, which should be that of [Report.All].
 // If the output is truncated, errors come before warnings. The first part that has diagnostics selects the format. If
-// there are no diagnostics, Print writes nothing.
+// there are no diagnostics, Print writes nothing. The text format is fitted to the terminal of w, if it has one.
 func Print(w io.Writer, parts ...Part) error {
 	var all []entry
 	for _, part := range parts {
 		for i := range part.List {
-			all = append(all, entry{part.Printer, part.List[i]})
+			all = append(all, entry{part.Printer, keepLocationIn(part.Printer, part.List[i])})
 		}
 	}
 	if len(all) == 0 {
@@ -81,7 +85,7 @@ func Print(w io.Writer, parts ...Part) error {
 	}
 	printed := make([]string, 0, shown+1)
 	for _, d := range all[:shown] {
-		printed = append(printed, d.print(first.Format, &d.Diagnostic))
+		printed = append(printed, d.print(first.Format, &d.Diagnostic, screen.Of(w)))
 	}
 	if more := len(all) - shown; more > 0 {
 		printed = append(printed, "and "+formatThousands(more)+" more; `--all-errors` prints them\n")
@@ -113,7 +117,7 @@ func (p Printer) condense(all []entry) []entry {
 }
 
 // print returns the text of d in the given format.
-func (p Printer) print(format Format, d *Diagnostic) string {
+func (p Printer) print(format Format, d *Diagnostic, t screen.Terminal) string {
 	switch format {
 	case Short:
 		return p.formatShort(d)
@@ -122,7 +126,7 @@ func (p Printer) print(format Format, d *Diagnostic) string {
 	case JSON:
 		return p.formatJSON(d)
 	default:
-		return p.formatText(d)
+		return p.formatText(d, t)
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/rivo/uniseg"
 
+	"tailor/internal/screen"
 	"tailor/internal/source"
 )
 
@@ -25,6 +26,7 @@ type frame struct {
 	Printer
 
 	out         strings.Builder
+	terminal    screen.Terminal
 	accent      string // the colour of the severity
 	gutterWidth int    // of the line numbers
 	gapPending  bool   // an empty row must be written before the next text
@@ -42,12 +44,12 @@ type mark struct {
 }
 
 // formatText returns d in the [Text] format, with source excerpts for its labels.
-func (p Printer) formatText(d *Diagnostic) string {
-	f := &frame{Printer: p, accent: red, gutterWidth: 2}
+func (p Printer) formatText(d *Diagnostic, t screen.Terminal) string {
+	f := &frame{Printer: p, terminal: t, accent: red, gutterWidth: 2}
 	if d.Severity == Warning {
 		f.accent = yellow
 	}
-	f.out.WriteString(f.paint(f.accent, title(d)) + f.paint(bold, ": "+Clean(d.Message)) + "\n")
+	f.out.WriteString(t.Wrap(f.paint(f.accent, title(d))+f.paint(bold, ": "+Clean(d.Message)), len("  ")) + "\n")
 	var excerpts [][]mark // one for each file and its includes
 	maxLine := 0
 	for i, l := range d.locatedLabels() {
@@ -128,7 +130,7 @@ func (f *frame) writeExcerpt(arrow string, marks []mark) {
 // ellipsis if there are more.
 func (f *frame) writeBetween(file *source.File, from, to int) {
 	if to == from+2 {
-		f.writeRow(strconv.Itoa(from+1), windowAt(file.Line(from+1), 0).visibleText())
+		f.writeRow(strconv.Itoa(from+1), f.windowAt(file.Line(from+1), 0).visibleText())
 	} else if to > from+2 {
 		f.out.WriteString(f.paint(blue, ellipsis) + "\n")
 	}
@@ -141,7 +143,7 @@ func (f *frame) writeMarkedLine(marks []mark) int {
 	if marks[0].line > 0 {
 		number = strconv.Itoa(marks[0].line)
 	}
-	w := windowAt(marks[0].lineText, marks[0].start)
+	w := f.windowAt(marks[0].lineText, marks[0].start)
 	f.writeRow(number, w.visibleText())
 	n := 0
 	for n == 0 || n < len(marks) && marks[n].line == marks[0].line && marks[n].start <= w.to {
@@ -172,7 +174,7 @@ func (f *frame) drawMarks(marks []mark) {
 		}
 	}
 	line := string(underline)
-	if last := marks[len(marks)-1]; last.end == len(underline) {
+	if last := marks[len(marks)-1]; last.end == len(underline) && f.hasRoom(line+" "+Clean(last.Text)) {
 		line += " " + Clean(last.Text)
 		marks = marks[:len(marks)-1]
 	}
@@ -183,8 +185,28 @@ func (f *frame) drawMarks(marks []mark) {
 	}
 	for i, m := range slices.Backward(marks) {
 		line := connectorBars(marks[:i], m.start)
-		f.writeRow("", f.paint(blue, line+strings.Repeat(" ", m.start-len(line))+Clean(m.Text)))
+		f.writeLabel(line+strings.Repeat(" ", m.start-len(line)), Clean(m.Text))
 	}
+}
+
+// writeLabel writes the text of a label after indent. On a terminal, it moves left and wraps as far as it must.
+func (f *frame) writeLabel(indent, text string) {
+	for !f.hasRoom(indent+text) && strings.HasSuffix(indent, "  ") {
+		indent = indent[:len(indent)-1]
+	}
+	for line := range strings.SplitSeq(f.content().Wrap(indent+text, len(indent)), "\n") {
+		f.writeRow("", f.paint(blue, line))
+	}
+}
+
+// content returns the part of the terminal to the right of the gutter.
+func (f *frame) content() screen.Terminal {
+	return screen.Terminal{Width: max(0, f.terminal.Width-f.gutterWidth-len(" | "))}
+}
+
+// hasRoom reports whether text fits into one row.
+func (f *frame) hasRoom(text string) bool {
+	return f.terminal.Width == 0 || screen.Width(text) <= f.content().Width
 }
 
 // connectorBars returns a line with a vertical bar at the start column of each mark that starts before endColumn.
@@ -205,11 +227,14 @@ type window struct {
 }
 
 // windowAt returns a window on all of line or, if line is too long, on the part around the byte offset at.
-func windowAt(line string, at int) window {
-	if utf8.RuneCountInString(line) <= maxLineRunes {
+func (f *frame) windowAt(line string, at int) window {
+	if utf8.RuneCountInString(line) <= maxLineRunes && f.hasRoom(expandTabs(line)) {
 		return window{line, 0, len(line)}
 	}
 	from := max(0, at-leadingBytes)
+	if room := f.content().Width; room > 0 {
+		from = max(0, min(at-min(leadingBytes, room/3), len(line)-room+len(ellipsis)))
+	}
 	for from > 0 && !utf8.RuneStart(line[from]) {
 		from--
 	}
@@ -219,6 +244,9 @@ func windowAt(line string, at int) window {
 	}
 	for range maxRunes {
 		_, size := utf8.DecodeRuneInString(line[to:])
+		if !f.hasRoom(window{line, from, to + size}.visibleText()) {
+			break
+		}
 		to += size
 	}
 	return window{line, from, to}
@@ -269,13 +297,18 @@ func (f *frame) writeRow(number, content string) {
 }
 
 // writeFooter writes text, such as a note or the help, after a `=` below the excerpts. Continuation lines are indented.
+// On a terminal, sentences are wrapped. A continuation line without backquotes is code to copy, and is not.
 func (f *frame) writeFooter(text string) {
 	f.flushGap()
 	indent := strings.Repeat(" ", f.gutterWidth+1)
 	lines := strings.Split(text, "\n")
-	f.out.WriteString(indent + f.paint(blue, "=") + " " + Clean(lines[0]) + "\n")
+	hang := indent + strings.Repeat(" ", len("= help: "))
+	f.out.WriteString(f.terminal.Wrap(indent+f.paint(blue, "=")+" "+Clean(lines[0]), len(hang)) + "\n")
 	for _, line := range lines[1:] {
-		f.out.WriteString(strings.TrimRight(indent+"        "+Clean(line), " ") + "\n")
+		if line = strings.TrimRight(hang+Clean(line), " "); strings.Contains(line, "`") {
+			line = f.terminal.Wrap(line, len(hang))
+		}
+		f.out.WriteString(line + "\n")
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"tailor/internal/diag"
+	"tailor/internal/screen"
 	"tailor/internal/yamltree"
 )
 
@@ -72,7 +73,7 @@ func omissionSuffix(omitted int) string { return strings.Repeat(", ...", min(omi
 
 // fitsOnLine reports whether text is a single line of at most width screen columns.
 func fitsOnLine(text string, width int) bool {
-	return !strings.Contains(text, "\n") && diag.Width(text) <= width
+	return !strings.Contains(text, "\n") && screen.Width(text) <= width
 }
 
 // shorten leaves out the middle of a long text, because paths differ at their end.

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"tailor/internal/diag"
+	"tailor/internal/ic"
 	"tailor/internal/work"
 	"tailor/internal/yamltree"
 	"tailor/render"
@@ -81,14 +82,15 @@ func (r *run) explain(x ExplainOptions) (*Explanation, error) {
 	return e, nil
 }
 
-// takePathArgument removes the last name from the selection and returns it, if it is neither an image nor a slug. If it
-// is the only name, it must also look like a path: it could be a misspelled image.
+// takePathArgument removes the last name from the selection and returns it, if it is neither an image nor a slug. If
+// nothing else names an image or a cell, it must also look like a path: it could be a misspelled image.
 func (r *run) takePathArgument() (path render.Arg) {
 	last := len(r.Names) - 1
 	if last < 0 || r.workspace.ImageOf(r.Names[last].Value) != nil {
 		return path
 	}
-	if last > 0 || strings.ContainsAny(r.Names[last].Value, ".[") {
+	name := r.Names[last].Value
+	if last > 0 || len(r.Cells) > 0 || strings.ContainsAny(name, ".[") || ic.Config.Get(name) != nil {
 		path, r.Names = r.Names[last], r.Names[:last]
 	}
 	return path

@@ -2,7 +2,6 @@ package explain
 
 import (
 	"encoding/json"
-	"fmt"
 	"io"
 	"slices"
 	"strings"
@@ -10,6 +9,7 @@ import (
 	"tailor/directives"
 	"tailor/internal/diag"
 	"tailor/internal/jsonout"
+	"tailor/internal/screen"
 	"tailor/internal/source"
 	"tailor/internal/template"
 	"tailor/internal/yamltree"
@@ -146,9 +146,9 @@ func (p Printer) Blame(w io.Writer, renderings []render.Rendering) error {
 	if !p.JSON {
 		return printAll(p, w, renderings, func(r render.Rendering) string {
 			if len(renderings) == 1 {
-				return p.blameText(r)
+				return p.blameText(r, screen.Of(w))
 			}
-			return "# " + r.Output.Slug + "\n" + p.blameText(r)
+			return "# " + r.Output.Slug + "\n" + p.blameText(r, screen.Of(w))
 		})
 	}
 	out := make([]blameJSON, len(renderings))
@@ -177,42 +177,6 @@ func (p Printer) blameValue(r render.Rendering, l Line) valueJSON {
 	}
 	return v
 }
-
-// blameText returns the config of r with the place of each line before it, and the places of its params after it.
-func (p Printer) blameText(r render.Rendering) string {
-	lines := Blame(r.Config)
-	rows := make([][]string, len(lines))
-	for i, l := range lines {
-		rows[i] = []string{"", l.Text}
-		if !l.Span.IsZero() {
-			rows[i][0] = p.placeOf(l.Span).String()
-		}
-		if l.Part > 0 {
-			continue
-		}
-		if with := l.Params(r); len(with) > 0 {
-			rows[i][1] += "  # with "
-			for k, at := range p.placesOf(with) {
-				rows[i][1] += strings.Repeat(", ", min(k, 1)) + at.String()
-			}
-		}
-	}
-	out := diag.Columns(rows, " | ")
-	colors := map[*source.File]int{} // one for each file; they repeat when the palette runs out
-	for i, line := range out {
-		if at := rows[i][0]; p.Color && at != "" {
-			file := lines[i].Span.File
-			if colors[file] == 0 {
-				colors[file] = palette[len(colors)%len(palette)]
-			}
-			out[i] = fmt.Sprintf("\x1b[%dm%s\x1b[0m", colors[file], at) + strings.TrimPrefix(line, at)
-		}
-	}
-	return strings.Join(out, "\n") + "\n"
-}
-
-// palette has the ANSI color codes that tell the files of a blame apart.
-var palette = []int{36, 33, 35, 32, 34, 31, 96, 93, 95, 92, 94, 91}
 
 // Near returns the help for a path that none of the configs has: a similar path that exists, or else a pointer to
 // `--blame`.

@@ -8,7 +8,9 @@ import (
 
 	"tailor/directives"
 	"tailor/internal/diag"
+	"tailor/internal/screen"
 	"tailor/internal/source"
+	"tailor/internal/yamltree"
 	"tailor/matrix"
 	"tailor/render"
 )
@@ -50,7 +52,7 @@ type include struct {
 
 // Order prints the merge order of each cell. A cell with several outputs has one entry with all slugs.
 func (p Printer) Order(w io.Writer, cells []*render.Cell) error {
-	return printAll(p, w, p.mergeOrders(cells), mergeOrder.text)
+	return printAll(p, w, p.mergeOrders(cells), func(o mergeOrder) string { return screen.Of(w).Fit(o.text()) })
 }
 
 // Mermaid prints the merge order of each cell as a Mermaid chart in Markdown.
@@ -61,11 +63,16 @@ func (p Printer) Mermaid(w io.Writer, cells []*render.Cell) error {
 // Configs prints the merge order of each cell and its configs. The renderings must be in the order of the cells. Images
 // with `operation: convert` have none.
 func (p Printer) Configs(w io.Writer, cells []*render.Cell, renderings []render.Rendering) error {
+	t := screen.Of(w)
 	return printAll(p, w, cells, func(c *render.Cell) string {
-		parts := []string{p.mergeOrderOf(c).text()}
+		parts := []string{t.Fit(diag.EscapeControls(p.mergeOrderOf(c).text()))}
 		for ; len(renderings) > 0 && renderings[0].Cell == c; renderings = renderings[1:] {
-			parts = append(parts, "\nmerged config of "+renderings[0].Output.Slug+":\n")
-			for line := range strings.Lines(string(renderings[0].Text())) {
+			parts = append(parts, t.Fit("\nmerged config of "+renderings[0].Output.Slug+":\n"))
+			text := diag.EscapeControls(string(renderings[0].Text()))
+			if t.Color {
+				text = yamltree.Highlight(text)
+			}
+			for line := range strings.Lines(text) {
 				if line != "\n" {
 					line = "  " + line
 				}

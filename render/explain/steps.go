@@ -12,16 +12,16 @@ import (
 )
 
 // heading returns the first line of s, with the path and its cells, followed by an empty line.
-func (s *Story) heading() string {
+func (l layout) heading(s *Story) string {
 	cells := strings.Join(s.Cells, ", ")
 	if len(s.Cells) > 1 {
 		cells = diag.Count(len(s.Cells), "cell") + ": " + cells
 	}
-	return wrap(s.Path+"   in "+cells, "    ") + "\n\n"
+	return l.wrap(s.Path+"   in "+cells, "    ") + "\n\n"
 }
 
 // body returns the text of s below the heading: the table of events, the result and its details.
-func (s *Story) body() string {
+func (l layout) body(s *Story) string {
 	var events [][]string
 	for i, e := range s.Events {
 		mark := " "
@@ -33,15 +33,15 @@ func (s *Story) body() string {
 			events = append(events, []string{"", "└─ included at " + site.String()})
 		}
 	}
-	return formatTable("  ", events) + "\n" + wrap("result: "+s.result, "    ") + "\n" + s.details()
+	return l.formatTable("  ", events) + "\n" + l.wrap("result: "+s.result, "    ") + "\n" + l.details(s)
 }
 
 // Result returns the final value as text, followed by the names that it uses, its items or keys, and the items that
 // were removed.
-func (s *Story) Result() string { return "result: " + s.result + "\n" + s.details() }
+func (s *Story) Result() string { return "result: " + s.result + "\n" + layout{lineWidth}.details(s) }
 
 // details returns the tables below the result: the names in the value, its items or keys, and the removed items.
-func (s *Story) details() string {
+func (l layout) details(s *Story) string {
 	var removedRows [][]string
 	keyRows := make([][]string, 0, len(s.Keys))
 	for _, k := range s.Keys {
@@ -51,7 +51,7 @@ func (s *Story) details() string {
 		}
 		keyRows = append(keyRows, []string{k.Key, k.String(), k.Reason, state})
 	}
-	text := namesText(s.Names, "  ") + itemsText(s.Items) + formatTable("  ", keyRows)
+	text := l.namesText(s.Names, "  ") + l.itemsText(s.Items) + l.formatTable("  ", keyRows)
 	if len(s.Gone) == 0 {
 		return text
 	}
@@ -59,32 +59,32 @@ func (s *Story) details() string {
 		removedRows = append(removedRows,
 			[]string{"", g.String() + reasonSuffix(g.Reason), "by " + g.By.String() + reasonSuffix(g.ByReason)})
 	}
-	maxWidth := remainingWidth(removedRows)
+	maxWidth := l.remainingWidth(removedRows)
 	for i, g := range s.Gone {
 		removedRows[i][0] = formatItem(g.node, maxWidth)
 	}
-	return text + "gone:\n" + formatTable("  ", removedRows)
+	return text + "gone:\n" + l.formatTable("  ", removedRows)
 }
 
 // itemsText returns a table of the items in list with their places. If that is too wide, the file and the reason are
 // printed once, above the consecutive items that share them.
-func itemsText(list []item) string {
+func (l layout) itemsText(list []item) string {
 	rows := make([][]string, len(list))
 	for i, item := range list {
 		rows[i] = []string{fmt.Sprintf("[%d]", i), "", item.String(), item.Reason}
 	}
-	fillItemColumn(rows, list)
-	if remainingWidth(rows) >= 0 {
-		return formatTable("  ", rows)
+	l.fillItemColumn(rows, list)
+	if l.remainingWidth(rows) >= 0 {
+		return l.formatTable("  ", rows)
 	}
 	for i, item := range list {
 		rows[i] = []string{"  " + rows[i][0], "", fmt.Sprintf("line %d", item.Line)}
 	}
-	fillItemColumn(rows, list)
+	l.fillItemColumn(rows, list)
 	var out strings.Builder
 	for from, to := 0, 1; from < len(list); to++ {
 		if first := list[from]; to == len(list) || list[to].File != first.File || list[to].Reason != first.Reason {
-			out.WriteString(wrap("  "+first.File+reasonSuffix(first.Reason), "      ") + "\n" + formatTable("  ", rows[from:to]))
+			out.WriteString(l.wrap("  "+first.File+reasonSuffix(first.Reason), "      ") + "\n" + l.formatTable("  ", rows[from:to]))
 			from = to
 		}
 	}
@@ -92,8 +92,8 @@ func itemsText(list []item) string {
 }
 
 // fillItemColumn writes each item of list into the empty second column of its row, shortened to fit the line.
-func fillItemColumn(rows [][]string, list []item) {
-	maxWidth := remainingWidth(rows)
+func (l layout) fillItemColumn(rows [][]string, list []item) {
+	maxWidth := l.remainingWidth(rows)
 	for i, item := range list {
 		rows[i][1] = formatItem(item.node, maxWidth)
 	}
@@ -101,16 +101,16 @@ func fillItemColumn(rows [][]string, list []item) {
 
 // namesText returns a table of the `${name}`s in a template with their values, followed by the names that those values
 // use.
-func namesText(names []nameUse, indent string) string {
+func (l layout) namesText(names []nameUse, indent string) string {
 	rows := make([][]string, len(names))
 	var below []string
 	for i, n := range names {
 		rows[i] = []string{template.Ref(n.Name), "`" + n.Value + "`", n.Kind, n.setText, n.atText}
 		if len(n.Names) > 0 {
-			below = append(below, indent+"in ${"+n.Name+"}:\n", namesText(n.Names, indent+"  "))
+			below = append(below, indent+"in ${"+n.Name+"}:\n", l.namesText(n.Names, indent+"  "))
 		}
 	}
-	return formatTable(indent, rows) + strings.Join(below, "")
+	return l.formatTable(indent, rows) + strings.Join(below, "")
 }
 
 // reasonSuffix returns " (reason)", or "" if reason is empty.

@@ -31,7 +31,8 @@ type layer struct {
 // and all below it; the first row that fits a package holds. Test files may import anything.
 var layers = []layer{
 	{"internal/source", nil, "the bottom"},
-	{"internal/diag", []string{"internal/source"}, "prints places"},
+	{"internal/screen", nil, "knows terminals"},
+	{"internal/diag", []string{"internal/source", "internal/screen"}, "prints places"},
 	{"internal/yamltree", []string{"internal/diag", "internal/source"}, "knows YAML, not tailor"},
 	{"internal/habit", nil, "a table of words"},
 	{"internal/dirlock", nil, "knows directories"},
@@ -51,6 +52,7 @@ var layers = []layer{
 	{"internal/watch", nil, "knows directories and their news"},
 	{"internal/revision", []string{"internal/view", "internal/relpath"}, "knows git and directories, nothing of tailor"},
 	{"internal/shell", nil, "knows shells, nothing of tailor"},
+	{"docs", nil, "a page of the manual"},
 	{"docs/schema", nil, "files and their names"},
 
 	{"matrix", []string{"internal/diag", "internal/source"}, "knows no YAML"},
@@ -102,6 +104,7 @@ var layers = []layer{
 		"internal/cli",
 		[]string{
 			"render/...", "docs/schema", "matrix", "internal/habit", "internal/layout",
+			"docs", "internal/screen", "internal/yamltree",
 			"internal/diag", "internal/source", "internal/revision", "internal/shell", "internal/jsonout", "internal/relpath",
 		},
 		"reads flags and prints",
@@ -115,7 +118,7 @@ var layers = []layer{
 }
 
 func withTrees(more ...string) []string {
-	return append(more, "internal/yamltree", "internal/diag", "internal/source")
+	return append(more, "internal/yamltree", "internal/diag", "internal/source", "internal/screen")
 }
 
 // tasks returns the floors up to the workspace, and some packages below render. `@` stands for `internal/edit/`.

@@ -1,0 +1,111 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"path"
+	"regexp"
+	"strings"
+
+	"tailor/docs"
+	"tailor/internal/diag"
+	"tailor/internal/screen"
+	"tailor/render"
+	"tailor/render/engine"
+)
+
+// asksForCode reports whether the only argument of `tailor explain` has the form of an error code, such as T0401, and
+// no image has that name.
+func (s *run) asksForCode(ctx context.Context) bool {
+	if len(s.posArgs) != 1 {
+		return false
+	}
+	name := s.posArgs[0].Value
+	isCode, _ := regexp.MatchString(`^[Tt]\d{4}$`, name)
+	if isCode {
+		engine.Inspect(ctx, engine.Options{Workspace: s.flagArg("manifest")}, func(w *render.Workspace) {
+			isCode = w.Image(name) == nil
+		})
+	}
+	return isCode
+}
+
+// explainCode prints the section of docs/errors.md for the code in arg.
+func (s *run) explainCode(arg render.Arg) error {
+	code := strings.ToUpper(arg.Value)
+	_, section, found := strings.Cut(docs.Errors, "\n## "+code+": ")
+	if !found {
+		s.usage.Add(diag.New(render.CodeUnknownName, arg.Span, "unknown error code `"+arg.Value+"`",
+			"use the code in brackets at the start of a message, such as T0401 in `error[T0401]`"))
+	}
+	if s.checkOneOf("--format", s.flagArg("format"), []string{"text"}); !s.ok() {
+		return nil
+	}
+	_, err := s.out.WriteString(code + ": " + sectionText(section, s.outTerminal))
+	return err
+}
+
+// sectionText converts Markdown to plain text, up to the next heading of an error code or a chapter.
+func sectionText(markdown string, t screen.Terminal) string {
+	const fence = "```"
+	markdown = regexp.MustCompile(`(?m)^##? T0`).Split(markdown, 2)[0]
+	var blocks []string
+	for i, part := range strings.Split(markdown, fence) {
+		if i%2 == 1 {
+			blocks = append(blocks, exampleText(part, t))
+			continue
+		}
+		for paragraph := range strings.SplitSeq(strings.TrimSpace(part), "\n\n") {
+			if paragraph != "" {
+				blocks = append(blocks, paragraphText(paragraph, t))
+			}
+		}
+	}
+	return strings.Join(blocks, "\n\n") + "\n"
+}
+
+// paragraphText wraps a paragraph or a list for t, or to the width of the help. A link becomes its text and the page.
+func paragraphText(paragraph string, t screen.Terminal) string {
+	link := regexp.MustCompile(`\[([^]]+)\]\(([^)#]+)[^)]*\)`)
+	paragraph = link.ReplaceAllStringFunc(paragraph, func(match string) string {
+		parts := link.FindStringSubmatch(match)
+		return parts[1] + " (" + path.Join("docs", parts[2]) + ")"
+	})
+	if t.Width == 0 {
+		t.Width = helpWidth
+	}
+	items := strings.Split(strings.ReplaceAll(paragraph, "\n* ", "\x00* "), "\x00")
+	for i, item := range items {
+		hang := 0
+		if strings.HasPrefix(item, "* ") {
+			hang = len("* ")
+		}
+		items[i] = t.Wrap(strings.Join(strings.Fields(item), " "), hang)
+	}
+	return strings.Join(items, "\n")
+}
+
+// exampleText indents a code block, which starts with its language. In a txtar block, each file gets a title. In a
+// console block, the messages are wrapped for t.
+func exampleText(block string, t screen.Terminal) string {
+	language, text, _ := strings.Cut(strings.TrimSuffix(block, "\n"), "\n")
+	lines := strings.Split(text, "\n")
+	for i, line := range lines {
+		lines[i] = strings.TrimRight("  "+line, " ")
+		switch name, isTitle := strings.CutPrefix(line, "-- "); {
+		case language == "txtar" && isTitle:
+			lines[i] = strings.Repeat("\n", min(i, 1)) + strings.TrimSuffix(name, " --") + ":"
+		case language == "console" && !strings.HasPrefix(line, "$ ") && !strings.Contains(line, " | "):
+			lines[i] = t.Wrap(lines[i], len(lines[i])-len(strings.TrimLeft(lines[i], " "))+len("  "))
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+// suggestExplain tells a user at a terminal how to look up the first of errs, unless the command line was wrong.
+func (s *run) suggestExplain(errs []diag.Diagnostic) {
+	isText := s.style.Format == "" || s.style.Format == diag.Text
+	if len(errs) > 0 && isText && s.err.Width > 0 && !strings.HasPrefix(string(errs[0].Code), "T060") {
+		fmt.Fprintf(s.err, "\nFor more about this error, run `tailor explain %s`.\n", errs[0].Code)
+	}
+}

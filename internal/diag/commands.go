@@ -1,0 +1,70 @@
+package diag
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+)
+
+// suggestedCommand matches a command in backquotes whose meaning depends on the current directory.
+var suggestedCommand = sync.OnceValue(func() *regexp.Regexp {
+	return regexp.MustCompile("`(tailor [a-z]|git (add|config|fetch|lfs|sparse-checkout|submodule) |(rm|chmod|ln) )[^`]*`")
+})
+
+// KeepLocation applies [CommandFromStart] to each command in backquotes that text suggests.
+func KeepLocation(p Printer, text string) string {
+	if p.StartDir == "" && p.Manifest == "" {
+		return text
+	}
+	return suggestedCommand().ReplaceAllStringFunc(text, func(quoted string) string {
+		return "`" + CommandFromStart(p, strings.Trim(quoted, "`")) + "`"
+	})
+}
+
+// CommandFromStart returns a shell command that does the same as command, but works in the directory in which the user
+// started tailor: it repeats the `-C` and the `--manifest` of p.
+func CommandFromStart(p Printer, command string) string {
+	program, args, _ := strings.Cut(command, " ")
+	switch {
+	case program == "tailor":
+		return tailorFromStart(p, command)
+	case p.StartDir == "":
+		return command
+	case program == "git":
+		return "git -C " + p.StartDir + " " + args
+	}
+	return "(cd " + p.StartDir + " && " + command + ")"
+}
+
+// tailorFromStart adds the flags that a tailor command lacks, before any `--`.
+func tailorFromStart(p Printer, command string) string {
+	own, _, _ := strings.Cut(command, " -- ")
+	words, flags := strings.Fields(own), ""
+	has := func(names ...string) bool {
+		return slices.ContainsFunc(words, func(word string) bool { return slices.Contains(names, word) })
+	}
+	name := cmp.Or(words[1:]...)
+	if has("--help") || name == "completion" || name == "version" {
+		return command
+	}
+	if p.StartDir != "" && !has("-C", "--directory") {
+		flags += " -C " + p.StartDir
+	}
+	if p.Manifest != "" && !has("--manifest") && name != "init" && name != "import" {
+		flags += " --manifest " + p.Manifest
+	}
+	return own + flags + command[len(own):]
+}
+
+// keepLocationIn applies [KeepLocation] to the help and the first line of each note of d. The other lines of a note
+// quote other programs.
+func keepLocationIn(p Printer, d Diagnostic) Diagnostic {
+	d.Help, d.Notes = KeepLocation(p, d.Help), slices.Clone(d.Notes)
+	for i, note := range d.Notes {
+		first, _, _ := strings.Cut(note, "\n")
+		d.Notes[i] = KeepLocation(p, first) + note[len(first):]
+	}
+	return d
+}

@@ -1,0 +1,91 @@
+package screen
+
+import "strings"
+
+// Wrap breaks line between words, and indents the lines after the first by hang columns. It keeps a text in backquotes
+// on one line if it can, so that users can copy it. Only a word that is wider than the terminal overflows.
+func (t Terminal) Wrap(line string, hang int) string {
+	if t.fits(line) {
+		return line
+	}
+	text := strings.TrimLeft(line, " ")
+	w := wrapper{width: t.Width, hang: hang, line: line[:len(line)-len(text)]}
+	for _, phrase := range splitPhrases(text) {
+		w.addPhrase(phrase)
+	}
+	return w.done.String() + strings.TrimRight(w.line, " ")
+}
+
+// wrapper collects the lines of [Terminal.Wrap].
+type wrapper struct {
+	width, hang int
+	done        strings.Builder // the finished lines
+	line        string          // the current line
+}
+
+// addPhrase adds a result of splitPhrases. If no line has room for it, it is split at spaces, and then at commas.
+func (w *wrapper) addPhrase(phrase string) {
+	switch {
+	case w.hang+trimmedWidth(phrase) <= w.width:
+		w.add(phrase)
+	case strings.HasPrefix(phrase, "`tailor "):
+		w.addCommand(phrase)
+	default:
+		for word := range strings.SplitAfterSeq(phrase, " ") {
+			if w.hang+trimmedWidth(word) <= w.width {
+				w.add(word)
+				continue
+			}
+			for part := range strings.SplitAfterSeq(word, ",") {
+				w.add(part)
+			}
+		}
+	}
+}
+
+// addCommand adds a command that needs several lines. They end in a backslash, so the command works when it is pasted.
+func (w *wrapper) addCommand(command string) {
+	const continued = ` \`
+	inQuotes := false
+	for i, word := range strings.SplitAfter(command, " ") {
+		if size := trimmedWidth(word); size > 0 && !inQuotes && Width(w.line)+size+len(continued) > w.width {
+			w.line = strings.TrimRight(w.line, " ") + strings.Repeat(continued, min(i, 1))
+			w.breakLine(size + len(continued))
+		}
+		w.line += word
+		inQuotes = inQuotes != (strings.Count(strings.ReplaceAll(word, `\'`, ""), "'")%2 == 1)
+	}
+}
+
+// add appends text to the current line, or starts a new line with it if it does not fit.
+func (w *wrapper) add(text string) {
+	if size := trimmedWidth(text); size > 0 && Width(w.line)+size > w.width {
+		w.breakLine(size)
+	}
+	w.line += text
+}
+
+// breakLine starts a line with room for size columns. It is indented less than w.hang if that makes them fit.
+func (w *wrapper) breakLine(size int) {
+	if finished := strings.TrimRight(w.line, " "); finished != "" {
+		w.done.WriteString(finished + "\n")
+	}
+	w.line = strings.Repeat(" ", max(0, min(w.hang, w.width-size)))
+}
+
+// splitPhrases splits text after each run of spaces, except between a pair of backquotes.
+func splitPhrases(text string) (phrases []string) {
+	start := 0
+	for i := 0; i < len(text); i++ {
+		switch {
+		case text[i] == '`':
+			i += 1 + strings.IndexByte(text[i+1:], '`') // no step if it is not closed
+		case text[i] == ' ' && !strings.HasPrefix(text[i+1:], " "):
+			phrases, start = append(phrases, text[start:i+1]), i+1
+		}
+	}
+	return append(phrases, text[start:])
+}
+
+// trimmedWidth returns the width of text without the spaces at its end.
+func trimmedWidth(text string) int { return Width(strings.TrimRight(text, " ")) }
