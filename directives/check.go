@@ -74,7 +74,7 @@ func (c *checker) checkValue(n *yamltree.Node, a valueContext) {
 			})
 			if isMarker(item) {
 				key := item.Entries[0].Key
-				c.report(CodeMisplacedMarker, key.Span, "`"+key.Name+"` cannot mark an item of a list",
+				c.report(CodeMisplacedMarker, key.Span, "`"+key.Name+"` cannot be used on a list item",
 					"put it around the whole list, or around a field of the item")
 			}
 		}
@@ -130,7 +130,7 @@ func (c *checker) checkDirective(e yamltree.Entry, a valueContext) {
 		return
 	case KeyInclude, KeyText:
 		c.report(CodeMisplacedInclude, e.Value.Span, "`"+e.Key.Name+"` cannot be used here",
-			"use it under `config`, `base` or `outputs`, or write the values out")
+			"use it under `config`, `base` or `outputs`, or write the values here directly")
 		return
 	case KeyMerge:
 		c.checkMerge(e.Value, inner)
@@ -143,7 +143,7 @@ func (c *checker) checkDirective(e yamltree.Entry, a valueContext) {
 	c.checkValue(e.Value, inner)
 	if v := unwrapOperand(e.Value); row.TakesList() && v.Kind != yamltree.List && len(c.faults) == before {
 		c.fail(faultAt(CodeDirectiveValue, v, "the value of `"+e.Key.Name+"` must be a list, not "+Shown(v),
-			"write `"+e.Key.Name+": "+flowListText(v)+"`"))
+			offerList(e.Key.Name+": ", v)))
 	}
 }
 
@@ -166,7 +166,7 @@ func unwrapOperand(n *yamltree.Node) *yamltree.Node {
 func (c *checker) checkUnset(at source.Span, a valueContext) {
 	if !a.underKey && (a.marker == nil || a.inList) { // otherwise rejectMarker reports it
 		c.report(CodeMisplacedUnset, at, "`$unset` must be the value of a key",
-			"write `key: $unset` to remove a key, `$remove` for items of a list, or quote it to mean the text")
+			"to remove a key, write `KEY: $unset`; to remove list items, use `$remove`; to keep the text, quote it")
 	}
 	c.rejectMarker(&yamltree.Key{Name: KeyUnset, Span: at}, a)
 }
@@ -201,9 +201,13 @@ func (c *checker) checkKeys(n *yamltree.Node) bool {
 			plain = cmp.Or(plain, e.Key)
 		case name == "$select" || name == "$rename":
 			c.report(CodeReservedDirective, e.Key.Span, "the directive `"+name+"` is reserved",
-				"put what differs into a fragment, such as `by-edition/pro.yaml`")
+				"move this key into a fragment for each variant, such as `by-edition/pro.yaml`, with its value written directly")
 		case name != KeyMatch && !slices.Contains(names, name):
-			c.report(CodeUnknownDirective, e.Key.Span, "unknown directive `"+name+"`", unknownDirectiveHelp(e, names))
+			message := "unknown directive `" + name + "`"
+			if name == KeyParams {
+				message = "`$params` cannot be used here"
+			}
+			c.report(CodeUnknownDirective, e.Key.Span, message, unknownDirectiveHelp(e, names))
 		case !slices.Contains(listEdits, name):
 			alone = cmp.Or(alone, e.Key)
 		}
@@ -215,7 +219,8 @@ func (c *checker) checkKeys(n *yamltree.Node) bool {
 	switch {
 	case plain != nil:
 		d := diag.New(CodeMixedKeys, first.Span,
-			"the directive `"+first.Name+"` and the plain key `"+plain.Name+"` cannot be in one map", mixedKeysHelp(first.Name))
+			"the directive `"+first.Name+"` and the plain key `"+plain.Name+"` cannot be in "+
+				"the same map", mixedKeysHelp(first.Name, c.allowUse))
 		d.Labels = append(d.Labels, diag.Label{Span: plain.Span, Text: "plain key"})
 		c.fail(d)
 	case alone != nil:
@@ -244,8 +249,8 @@ func (c *checker) checkUse(n *yamltree.Node, use yamltree.Entry, a valueContext)
 	if i := slices.IndexFunc(n.Entries, isDirectiveKey); i >= 0 {
 		other := n.Entries[i].Key
 		at = diag.Label{Span: use.Key.Span}
-		fault("`$use` and the directive `"+other.Name+"` cannot be in one map",
-			"put `$use` into the map that the part belongs to, beside plain keys",
+		fault("`$use` and the directive `"+other.Name+"` cannot be in the same map",
+			"put `$use` into the map that the part should be merged into, next to plain keys",
 			diag.Label{Span: other.Span, Text: "this one"})
 	}
 	if a.marker != nil {
@@ -256,14 +261,14 @@ func (c *checker) checkUse(n *yamltree.Node, use yamltree.Entry, a valueContext)
 		path := strings.Trim(e.Key.Span.Text(), `"'`)
 		if e.Value.Kind != yamltree.Map || IsDirective(e.Value) {
 			d := diag.New(CodePartShape, e.Key.Span, "the part `"+path+"` must be a map, not "+Shown(e.Value),
-				"write keys in the part, or `$include` the file where its value belongs")
+				"make the top level of the part a map, or use `$include` as the value of a key")
 			d.Labels = append(d.Labels, diag.Label{Span: e.Value.Span, Text: "the part"})
 			c.fail(d)
 			continue
 		}
 		if first := use.Value.Index(e.Key.Name); first < i && samePartInAllCells(use.Value.Entries[first], e) {
 			d := diag.New(CodeUsedTwice, e.Key.Span, "this map already uses `"+path+"`",
-				"remove one of the two: a part is merged once")
+				"remove one of the two, since a part is merged only once")
 			d.Severity = diag.Warning
 			d.Labels = append(d.Labels, diag.Label{Span: use.Value.Entries[first].Key.Span, Text: "first here"})
 			c.fail(d)

@@ -10,7 +10,7 @@ import (
 
 // checkMatch checks a `{ $match: MAP }`.
 func (c *checker) checkMatch(e yamltree.Entry, a valueContext) {
-	const help = "write `$match: { name: ... }` with the entries that tell the item from the others"
+	const help = "write `$match: { name: ... }` with the entries that identify the item"
 	switch body := e.Value; {
 	case !a.allowMatch && !a.inBadDirective:
 		c.report(CodeMisplacedMatch, e.Key.Span, "`$match` cannot be used here",
@@ -83,8 +83,8 @@ func (c *checker) checkMerge(n *yamltree.Node, a valueContext) {
 			c.fail(faultAt(CodeDirectiveValue, item, "an item of `$merge` must be a map, not "+Shown(item),
 				"write the fields that change, or use `$append`"))
 		} else if _, ok := itemKey(item, names); !ok && key != nil && !key.Has(yamltree.HasUnresolved) {
-			c.fail(faultAt(CodeDirectiveValue, item, "this item needs a scalar "+diag.List(names),
-				"write "+diag.List(names)+" as in the item that it belongs to"))
+			c.fail(faultAt(CodeDirectiveValue, item, "this item needs a scalar value for "+diag.List(names),
+				"add "+diag.List(names)+", with the same value as in the item that you want to change"))
 		}
 	}
 	if d := repeatedKeyFault(items.Items, names); d != nil && !items.Has(yamltree.HasUnresolved) {

@@ -43,8 +43,8 @@ func conflictFault(at *pathState, from []Contribution) Fault {
 func unorderedFault(at *pathState, from []Contribution) Fault {
 	f := conflictFault(at, from)
 	f.Unordered = true
-	f.Notes = []string{"`scalar: last` lets the later fragment win, but these two have equal rank"}
-	f.Help = "write the value into a more specific fragment, or into one of the two only"
+	f.Notes = []string{"`scalar: last` lets the later fragment win, but neither of these two is more specific"}
+	f.Help = "set the value in a more specific fragment, or in only one of these two"
 	return f
 }
 
@@ -72,9 +72,9 @@ func conflictMessage(at *pathState, from []Contribution) string {
 func (p Priority) By() string {
 	switch p {
 	case Default:
-		return " by default"
+		return " with `$default`"
 	case Forced:
-		return " by force"
+		return " with `$force`"
 	default:
 		return ""
 	}
@@ -97,7 +97,7 @@ func conflictNotes(from []Contribution) []string {
 	}
 	if a.Type != b.Type && a.Value == b.Value {
 		return []string{Shown(a) + " is " + typeWithArticle(a.Type) + " and " + Shown(b) + " is " + typeWithArticle(b.Type) +
-			": Image Customizer tells them apart"}
+			", which Image Customizer treats differently"}
 	}
 	x, err := strconv.ParseFloat(a.Value, 64)
 	y, _ := strconv.ParseFloat(b.Value, 64)
@@ -118,29 +118,6 @@ func typeWithArticle(t yamltree.Type) string {
 	default:
 		return "a " + t.String()
 	}
-}
-
-// flowText returns the scalar n as it can be written inside `{ }` or `[ ]`, for use in a help text. It returns "..."
-// for other values, and for scalars that are null, long, multi-line, or filled in from a part's params.
-func flowText(n *yamltree.Node) string {
-	const longest = 60
-	text := n.Span.Text()
-	switch {
-	case n.Kind != yamltree.Scalar, n.IsNull(), strings.Contains(text, "\n"), len(text) > longest,
-		strings.Contains(text, "${") && !n.Has(yamltree.HasTemplate): // a part's param was filled in
-		return "..."
-	case n.Style == yamltree.Plain && strings.ContainsAny(text, ",[]{}"):
-		return "'" + strings.ReplaceAll(text, "'", "''") + "'"
-	}
-	return text
-}
-
-// flowListText returns n as a one-item list for a help text, such as `[vim]`, or `[...]` if flowText cannot show n.
-func flowListText(n *yamltree.Node) string {
-	if n.IsNull() {
-		return "[...]"
-	}
-	return "[" + flowText(n) + "]"
 }
 
 // Visible returns the node that a diagnostic about the contribution n should point at: n without the single directives

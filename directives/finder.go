@@ -111,9 +111,9 @@ func (f *Finder) Respelled(item *yamltree.Node) *yamltree.Node {
 // Meant returns the help text for an item that is probably a misspelling of the list item other.
 func Meant(other *yamltree.Node) string {
 	if other.Kind == yamltree.Scalar {
-		return "did you mean " + Shown(other) + "?"
+		return "did you mean `" + truncate(itemText(other)) + "`?"
 	}
-	return "spell it like the item of the list"
+	return "spell it exactly like the item in the list"
 }
 
 // fold returns a copy of n with [diag.Fold] applied to each scalar value.
@@ -136,7 +136,7 @@ func fold(n *yamltree.Node) *yamltree.Node {
 	}
 }
 
-// Near returns the text of the scalar in the list that item is most likely a misspelling of, or "".
+// Near returns the scalar in the list that item is most likely a misspelling of, as it is written between `[ ]`, or "".
 func (f *Finder) Near(item *yamltree.Node) string {
 	var names []string
 	for _, n := range f.items {
@@ -144,7 +144,13 @@ func (f *Finder) Near(item *yamltree.Node) string {
 			names = append(names, n.Value)
 		}
 	}
-	return diag.Nearest(item.Value, names)
+	near := diag.Nearest(item.Value, names)
+	for _, n := range f.items {
+		if near != "" && n.Value == near {
+			return itemText(n)
+		}
+	}
+	return ""
 }
 
 // finder returns the Finder for the current items.

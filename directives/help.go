@@ -13,10 +13,7 @@ import (
 // conflictHelp returns the help text that says how to resolve a conflict between the contributions in from.
 func conflictHelp(at *pathState, from []Contribution) string {
 	last := from[len(from)-1]
-	key := at.nearestKey
-	if key != "" {
-		key += ": "
-	}
+	key := keyText(at.nearestKey)
 	isEmpty := func(c Contribution) bool { return c.Node.IsNull() && c.Node.Value == "" }
 	switch meant := guessDirective(last.Node); {
 	case last.highestPriority(none) == Forced:
@@ -25,18 +22,24 @@ func conflictHelp(at *pathState, from []Contribution) string {
 		return "remove this key to keep the inherited value, or write `" + key + "$unset` to drop it"
 	case slices.ContainsFunc(from, isEmpty):
 		return "remove the `" + at.nearestKey + ":` that has no value"
-	case meant == KeyUnset:
+	case last.Node.Value == KeyUnset:
 		return "did you mean `$unset`, without quotes?"
 	case meant != "":
 		return "did you mean `" + meant + "`?"
 	case IsDirective(last.Node) && last.Node.Get(KeyReplace) == nil && from[0].Kind() == yamltree.Map:
-		return "move the edit below the key of a list; `KEY: $unset` removes a key of a map, and plain keys are added"
+		return "list directives only work on lists; to remove a key from a map, write `KEY: $unset`, and to add one, " +
+			"write it directly"
 	case IsDirective(last.Node):
-		return "write `" + key + "{ $set: [...] }` to replace the whole value on purpose"
+		return "to replace the whole value, write `" + key + "{ $set: [...] }`"
 	case last.Kind() == yamltree.Scalar && from[0].Kind() == yamltree.List:
-		return "write `" + key + flowListText(last.Node) + "` to add an item to the list"
+		return "to add to the list, " + offerList(key, last.Node)
+	case last.Kind() == yamltree.Map && from[0].Kind() == yamltree.List:
+		return "to add this map as an item, put `- ` before its first key; to replace the list, " + offerSet(key, last.Node)
+	case last.Kind() == yamltree.Scalar && from[0].Kind() == yamltree.Map:
+		return "to change one value of the map, write its key below `" + strings.TrimSpace(key) +
+			"`; to replace the whole map, " + offerSet(key, last.Node)
 	}
-	return "write `" + key + "{ $set: " + flowText(last.Node) + " }` to override it on purpose"
+	return "to override the inherited value, " + offerSet(key, last.Node)
 }
 
 // guessDirective returns the directive that the plain value n was probably meant to be, or "": `$append` for `{ append:
@@ -78,7 +81,11 @@ func resolveSynonym(name string) string {
 func unknownDirectiveHelp(e yamltree.Entry, directives []string) string {
 	switch name := e.Key.Name; {
 	case strings.HasPrefix(name, "${"):
-		return "only values get their names filled in: write the key out, in a fragment for each value"
+		return "`${...}` is only replaced in values, so write the literal key in a fragment for each axis value"
+	case name == "$delete" && e.Value.Kind == yamltree.List:
+		return "did you mean `$remove`?"
+	case name == KeyParams:
+		return "`$params` declares the params of a part, so move it to the top level of a file that you merge with `$use`"
 	case name == "$patch" && e.Value.Value == "delete":
 		return "write `KEY: $unset` to remove a key, or `$remove: [{ $match: { ... } }]` to remove an item of a list"
 	case name == "$patch" && e.Value.Value == "replace":
@@ -90,9 +97,12 @@ func unknownDirectiveHelp(e yamltree.Entry, directives []string) string {
 }
 
 // mixedKeysHelp says what to write instead of a directive beside plain keys.
-func mixedKeysHelp(directive string) string {
+func mixedKeysHelp(directive string, allowUse bool) string {
+	if directive == KeyInclude && !allowUse {
+		return "move the other keys into the included file"
+	}
 	if directive == KeyInclude {
-		return "write `$use` instead: under `config` it merges a file into a map with other keys"
+		return "write `$use` instead, which merges a file into a map that has other keys"
 	}
 	return "move `" + directive + "` to the value that it should change, or remove it"
 }

@@ -114,7 +114,7 @@ func (i *inclusion) expand(n *yamltree.Node, level int) *yamltree.Node {
 	if level > yamltree.MaxDepth {
 		i.fail(faultAt(CodeIncludeBudget, n, fmt.Sprintf("the includes nest values more than %d levels deep",
 			yamltree.MaxDepth),
-			"include the file at a place with fewer levels around it"))
+			"include the file at a less deeply nested key"))
 		return yamltree.NewUnresolved(n.Span)
 	}
 	var out *yamltree.Node
@@ -231,7 +231,7 @@ func (i *inclusion) includeFile(directive string, path, given *yamltree.Node, le
 	}
 	if len(i.stack) == MaxIncludeDepth {
 		i.fail(diag.New(CodeIncludeBudget, path.Span,
-			fmt.Sprintf("more than %d files include each other in a row", MaxIncludeDepth),
+			fmt.Sprintf("the chain of includes is more than %d files long", MaxIncludeDepth),
 			"include the last of these files directly"))
 		return "", nil
 	}
@@ -269,7 +269,7 @@ func (i *inclusion) chargeBudget(values int, at source.Span) bool {
 	i.valuesAdded += values
 	if i.valuesAdded > MaxIncluded && wasWithin {
 		i.fail(diag.New(CodeIncludeBudget, at,
-			fmt.Sprintf("the includes of this image bring in more than %d values", MaxIncluded),
+			fmt.Sprintf("the includes of this image add up to more than %d values", MaxIncluded),
 			"include less, or include the file in fewer places"))
 	}
 	return i.valuesAdded <= MaxIncluded
@@ -322,7 +322,7 @@ func (i *inclusion) checkName(path *yamltree.Node, p template.Part, what string)
 	if slices.Contains(i.names.Known, p.Text) {
 		return true
 	}
-	help := "write " + i.names.helpList() + ": files are included before params are known"
+	help := "write " + i.names.helpList() + ", because files are included before params are known"
 	if near := diag.Nearest(strings.TrimSpace(p.Text), i.names.Known); near != "" {
 		help = "did you mean `${" + near + "}`?"
 	}

@@ -69,7 +69,7 @@ func (l *list) findAnchor(anchor *yamltree.Node, finder *Finder) (int, *diag.Dia
 	if len(found) == 0 && l.incomplete {
 		return -1, nil
 	}
-	d := faultAt(CodeAnchor, anchor, "no item of the list matches this anchor",
+	d := faultAt(CodeAnchor, anchor, "no list item matches this `before` or `after`",
 		"write the whole item, or `{ $match: { ... } }` with entries that only this item has")
 	if near := finder.Respelled(anchor); near != nil && len(found) == 0 {
 		d.Help = Meant(near)
@@ -78,7 +78,7 @@ func (l *list) findAnchor(anchor *yamltree.Node, finder *Finder) (int, *diag.Dia
 		d.Help = "did you mean `" + near + "`?"
 	}
 	if len(found) > 1 {
-		d.Message = strconv.Itoa(len(found)) + " items of the list match this anchor"
+		d.Message = strconv.Itoa(len(found)) + " list items match this `before` or `after`"
 		d.Help = "write the whole item, or more of its entries, so that only one matches"
 	}
 	for _, i := range found[:min(len(found), 2)] {

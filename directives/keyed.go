@@ -29,7 +29,7 @@ func (l *list) mergeByIndex(items []*yamltree.Node, start int) *diag.Diagnostic 
 			}
 			d := faultAt(CodeItemPosition, n,
 				fmt.Sprintf("the list has no position %d: it has %s", start+i, diag.Count(len(l.items), "item")),
-				"count from 0, or `$append` the item")
+				"positions start at 0; to add a new item, use `$append`")
 			l.incomplete = true
 			return &d
 		}
@@ -102,7 +102,8 @@ func missingKeyFault(items []*yamltree.Node, keys []string) *diag.Diagnostic {
 	for _, item := range items {
 		if _, ok := itemKey(item, keys); !ok {
 			names := diag.List(keys)
-			d := faultAt(CodeUnkeyedItem, item, "this item needs a scalar "+names+", because the list is merged by it",
+			d := faultAt(CodeUnkeyedItem, item,
+				"this item must be a map with a scalar "+names+", because the list is merged by that key",
 				"add "+names+", or edit the list with a directive such as `$append`")
 			return &d
 		}
@@ -116,7 +117,7 @@ func repeatedKeyFault(items []*yamltree.Node, names []string) *diag.Diagnostic {
 	for _, item := range items {
 		id, ok := itemKey(item, names)
 		if first := seen[id]; first != nil && ok {
-			d := faultAt(CodeRepeatedKey, item, "two items have the same "+diag.List(names), "put both into one item")
+			d := faultAt(CodeRepeatedKey, item, "two items have the same "+diag.List(names), "combine the two into one item")
 			d.Labels = append(d.Labels, label(first, "first here"))
 			return &d
 		}

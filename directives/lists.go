@@ -171,7 +171,7 @@ func (l *list) union(n *yamltree.Node) *diag.Diagnostic {
 func (l *list) sort(n *yamltree.Node) *diag.Diagnostic {
 	for _, it := range l.items {
 		if it.node.Kind != yamltree.Scalar {
-			d := faultAt(CodeDirectiveValue, it.node, "`$sort` cannot sort "+Shown(it.node),
+			d := faultAt(CodeDirectiveValue, it.node, "`$sort` cannot sort a list that contains "+Shown(it.node),
 				"sort lists of scalars only, or `$insert` the items where they belong")
 			d.Labels = append(d.Labels, label(n, "sorted here"))
 			return &d

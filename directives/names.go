@@ -135,7 +135,7 @@ const unfilledMark = "\xff"
 // the `${` of the names that were not filled in.
 func (f *filler) toTemplate(n *yamltree.Node, text string) string {
 	if strings.Contains(text, "$"+unfilledMark) {
-		f.fail(faultAt(CodeParamShape, n, "a param that ends with `$` cannot be right before another name",
+		f.fail(faultAt(CodeParamShape, n, "a param that ends with `$` cannot be directly followed by another `${...}`",
 			"write a character between the two"))
 	}
 	return strings.ReplaceAll(strings.ReplaceAll(text, "${", "$${"), unfilledMark, "${")
@@ -226,12 +226,16 @@ func (f *filler) undefinedFault(n *yamltree.Node, p template.Part) diag.Diagnost
 	name, fallback, hasFallback := strings.Cut(trimmed, ":-")
 	scope, inner, _ := strings.Cut(strings.TrimPrefix(trimmed, "."), ".")
 	switch {
+	case hasFallback && slices.Contains(f.available(), name):
+		d.Help = "write `${" + name + "}`, which always has a value, or `$${` to leave it to a shell"
+		return d
 	case hasFallback:
 		d.Help = "write `$${` to leave it to a shell, or `${" + name + "}` with `params: { " + name + ": { $default: " +
-			fallback + " } }`"
+			quoteForFlow(fallback) + " } }`"
 		return d
 	case scope == "env" && inner != "":
-		d.Help = "tailor reads no environment: define `" + inner + "` under `params:`, and write `${" + inner + "}`"
+		d.Help = "tailor does not read environment variables: define `" + inner + "` under `params:`, write `${" + inner +
+			"}`, and pass its value with `--set`"
 	case slices.Contains(f.available(), inner): // as in `matrix.edition`
 		trimmed = inner
 	}
@@ -266,16 +270,16 @@ func (f *filler) cycleFault(names []string) diag.Diagnostic {
 	})
 	names = slices.Concat(names[first:], names[:first])
 	use := func(param, name string) source.Span { return nameSpan(name, f.Params.Get(param)) }
-	d := diag.New(CodeParamCycle, use(names[0], names[1%len(names)]), "the param `"+names[0]+"` needs itself",
+	d := diag.New(CodeParamCycle, use(names[0], names[1%len(names)]), "the param `"+names[0]+"` refers to itself",
 		"write it without `${"+names[0]+"}`")
 	d.Path = yamltree.Path{}.Key("params").Key(names[0]).String()
 	for i, name := range names[1:] {
 		next := names[(i+2)%len(names)]
-		d.Labels = append(d.Labels, diag.Label{Span: use(name, next), Text: "`" + name + "` needs `" + next + "`"})
+		d.Labels = append(d.Labels, diag.Label{Span: use(name, next), Text: "`" + name + "` refers to `" + next + "`"})
 	}
 	if len(names) > 1 {
 		d.Notes = []string{"through " + diag.List(names[1:])}
-		d.Help = "write one of these params without the others"
+		d.Help = "break the cycle by giving one of these params a literal value"
 	}
 	return d
 }

@@ -17,8 +17,11 @@ func (i *inclusion) parseUseItem(use *yamltree.Node) (path, given *yamltree.Node
 	path, given = use.Get("path"), use.Get("params")
 	other := func(e yamltree.Entry) bool { return e.Value != path && e.Value != given }
 	if path == nil || !given.IsNull() && given.Kind != yamltree.Map || slices.ContainsFunc(use.Entries, other) {
-		i.fail(faultAt(CodeDirectiveValue, use, "a map in `$use` can only have a `path` and a map of `params`",
-			"write `$use: { path: PATH, params: { NAME: VALUE } }`"))
+		help := "write `$use: { path: PATH, params: { NAME: VALUE } }`"
+		if at := slices.IndexFunc(use.Entries, other); at >= 0 {
+			help = diag.Suggest(use.Entries[at].Key.Name, []string{"path", "params"}, help)
+		}
+		i.fail(faultAt(CodeDirectiveValue, use, "a map in `$use` can only have a `path` and a map of `params`", help))
 		return nil, nil, false
 	}
 	return path, given, true
@@ -57,7 +60,7 @@ func (i *inclusion) resolveParams(path, declared, given *yamltree.Node) (_ *yaml
 			ok = false
 			i.fail(diag.New(CodeUnknownParam, given.Entries[given.Index(name)].Key.Span,
 				"`"+path.Value+"` has no param `"+name+"`",
-				diag.Suggest(name, declared.Keys(), "declare it there: `$params: { "+name+": DEFAULT }`")))
+				diag.Suggest(name, declared.Keys(), "declare it in that file: `$params: { "+name+": DEFAULT }`")))
 		}
 	}
 	if !ok {

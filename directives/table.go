@@ -90,18 +90,21 @@ func Table() []Directive {
 		{Name: KeyUnset, Value: onlyTrue, Doc: "Removes the key: `key: { $unset: true }`, or shorter `key: $unset`."},
 		{
 			Name: KeyInclude, Value: "path",
-			Doc: "Is replaced by the content of a file. Its path starts at the image, and may use ${AXIS}, ${arch} and ${name}.",
+			Doc: "Is replaced by the content of a file. The path is relative to the image's directory, and may use ${AXIS}, " +
+				"${arch} and ${name}.",
 		},
 		{
 			Name: KeyText, Value: "path",
-			Doc: "Is replaced by the text of a file, as a string with ${NAME} filled in. Paths are those of $include.",
+			Doc: "Is replaced by the text of a file, as a string in which ${NAME} is substituted. The path works as " +
+				"for $include.",
 		},
 		{
 			Name: KeyUse, Value: "paths",
-			Doc: "Beside plain keys: merges a file, or a list of files, into this map, each once. Paths are those of $include." +
-				" `{ path: PATH, params: { NAME: VALUE } }` gives the file params.",
+			Doc: "Merges a file, or a list of files, into this map, which may also have plain keys. Paths work as for " +
+				"$include. `{ path: PATH, params: { NAME: VALUE } }` passes params to the file.",
 		},
-		{Name: KeyDefault, Value: "markerBody", Doc: "A value that gives way to any other, whatever the order of the files."},
+		{Name: KeyDefault, Value: "markerBody", Doc: "A value that any other value overrides, whatever the order " +
+			"of the files."},
 		{Name: KeyForce, Value: "markerBody", Doc: "A value that cannot be overridden, whatever the order of the files."},
 	}
 }

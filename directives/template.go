@@ -48,8 +48,12 @@ func templateFault(n *yamltree.Node, bad template.Malformed) diag.Diagnostic {
 		return faultAtName(CodeEmptyName, n, p, "`${}` is empty",
 			"write a name between the braces, or `$${` for a literal `${`")
 	}
-	d := faultAtName(CodeUnterminated, n, p, "`${` is not closed", "write `${name}`, or `$${` for a literal `${`")
+	d := faultAtName(CodeUnterminated, n, p, "`${` is not closed", "add the `}`, or write `$${` for a literal `${`")
 	if at := &d.Labels[0].Span; *at != n.Span {
+		if line, _, _ := strings.Cut(at.File.Text[at.Start:n.Span.End], "\n"); strings.Contains(line, "}") {
+			d.Message = "a name in `${...}` cannot contain `{`"
+			d.Help = "write a single name between the braces, or `$${` to keep the text as it is"
+		}
 		at.End = at.Start + len("${")
 	}
 	return d

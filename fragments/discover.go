@@ -94,7 +94,7 @@ func (d *discovery) scanEntry(name string, e fs.DirEntry) {
 	case info.IsDir() && strings.HasPrefix(name, dirPrefix):
 		d.scanDir(name)
 	case axis != "" && (isYAML(name) || info.IsDir() && slices.ContainsFunc(d.readDir(name), isYAMLEntry)):
-		d.warn(CodeNeverApplies, name, "`"+name+"` looks like a fragment, but never applies",
+		d.warn(CodeNeverApplies, name, "`"+name+"` looks like a fragment, but tailor ignores it",
 			"rename it to `by-"+axis+"/<value>.yaml`, or to something else if it is not a fragment")
 	}
 }
@@ -132,6 +132,44 @@ func (d *discovery) scanDir(name string) {
 	}
 }
 
+// warnSubdirectory warns of a directory inside a fragment directory, unless it has no files. A nested fragment such as
+// `by-edition/pro/by-arch/arm64.yaml` was meant for two axes, so the help has the path for that.
+func (d *discovery) warnSubdirectory(name string) {
+	first := ""
+	_ = fs.WalkDir(d.fsys, d.fullPath(name), func(file string, e fs.DirEntry, err error) error { // never fails
+		if err == nil && (e.IsDir() || strings.HasPrefix(e.Name(), ".")) {
+			return nil
+		}
+		first = name + strings.TrimPrefix(file, d.fullPath(name))
+		return fs.SkipAll
+	})
+	if first == "" {
+		return
+	}
+	help := "move its fragments up into `" + path.Dir(name) + "`, and other files out of it"
+	if values := strings.Split(strings.TrimSuffix(first, extension), "/"); isYAML(first) {
+		if meant := d.pathFor(values); meant != "" {
+			help = "fragments cannot be nested: move `" + first + "` to `" + meant + "`"
+		}
+	}
+	d.warn(CodeSubdirectory, name, "tailor ignores the files in the subdirectory `"+name+"`", help)
+}
+
+// pathFor returns the path of the fragment for those of words that are values of an axis, or "" if there are none.
+func (d *discovery) pathFor(words []string) string {
+	var axes, values []string
+	for _, axis := range d.img.Matrix {
+		if i := slices.IndexFunc(words, func(word string) bool { return slices.Contains(axis.Values, word) }); i >= 0 {
+			axes, values = append(axes, axis.Name), append(values, words[i])
+			words = slices.Delete(words, i, i+1)
+		}
+	}
+	if axes == nil {
+		return ""
+	}
+	return dirPrefix + strings.Join(axes, "+") + "/" + strings.Join(values, "+") + extension
+}
+
 // yamlFiles returns the paths of the YAML files in the fragment directory dir. It skips hidden entries, and reports
 // subdirectories, unreadable files and misnamed fragments.
 func (d *discovery) yamlFiles(dir string) []string {
@@ -142,8 +180,7 @@ func (d *discovery) yamlFiles(dir string) []string {
 		switch {
 		case strings.HasPrefix(e.Name(), "."):
 		case err == nil && info.IsDir():
-			d.warn(CodeSubdirectory, name, "files in the subdirectory `"+name+"` never apply",
-				"move fragments up into the `by-*` directory, and other files out of it")
+			d.warnSubdirectory(name)
 		case !isYAML(name):
 			d.warnBadExtension(name)
 		case err != nil:
@@ -167,7 +204,7 @@ func (d *discovery) warnBadExtension(name string) {
 			return
 		}
 	}
-	d.warn(CodeNeverApplies, name, "`"+name+"` looks like a fragment, but never applies",
+	d.warn(CodeNeverApplies, name, "`"+name+"` looks like a fragment, but tailor ignores it",
 		"rename it to `"+stem+extension+"`, or to something else if it is not a fragment")
 }
 

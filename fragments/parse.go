@@ -145,7 +145,7 @@ func (p *parser) parseFile(name string, axes []int) *Fragment {
 	stem := name[start:end]
 	switch {
 	case name[end:] != extension:
-		p.fail(CodeExtension, end, len(name), "`"+name+"` must end in `.yaml` to apply",
+		p.fail(CodeExtension, end, len(name), "`"+name+"` is ignored, because a fragment must end in `.yaml`",
 			"rename it to `"+name[:end]+extension+"`; if that file exists, merge the two")
 	case len(axes) > 0:
 		terms := p.parseStem(stem, start, axes)
@@ -188,7 +188,7 @@ func (p *parser) parseStem(stem string, start int, axes []int) []term {
 			t.negated = negated
 		case negated && !t.negated:
 			p.fail(CodeSpelling, start+at[0], start+at[1], "`!` must come before all values of axis `"+t.axis.Name+"`",
-				"write it once, before the first value: it excludes all of them")
+				"write it once, before the first value, where it excludes all of them")
 		}
 		t.addValue(value)
 	}
@@ -224,14 +224,15 @@ func (p *parser) checkCanonical(name string, terms []term, axes []int) {
 	}
 	if canonical != name {
 		p.fail(CodeSpelling, 0, len(name), "the path must be `"+canonical+"`",
-			"rename the file: each condition has only one path, in the order of `matrix`")
+			"rename the file; axes and values follow the order of `matrix`, with `+` between axes and `,` between "+
+				"the values of one axis")
 		return
 	}
 	for _, axis := range axes {
 		if t := terms[axis]; len(t.matchingValues()) == 0 {
 			p.fail(CodeMatchesNothing, 0, len(name),
-				"`!"+strings.Join(t.listedValues(), ",")+"` leaves no value of axis `"+t.axis.Name+"`",
-				"name the values that match, or remove the file")
+				"`!"+strings.Join(t.listedValues(), ",")+"` excludes every value of axis `"+t.axis.Name+"`",
+				"name the values that the fragment should apply to, or remove the file")
 		}
 	}
 }

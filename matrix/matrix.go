@@ -78,8 +78,8 @@ func New(axes []Axis) (Matrix, []diag.Diagnostic) {
 		}
 		if size *= max(1, len(distinct.Values)); size > MaxCells {
 			faults = append(faults, diag.New(CodeTooManyCells, axis.Span,
-				"axis `"+axis.Name+"` brings the matrix to "+strconv.Itoa(size)+" cells",
-				"the limit is "+strconv.Itoa(MaxCells)+", before `selectors` drop any: split the image"))
+				"with axis `"+axis.Name+"`, the matrix has "+strconv.Itoa(size)+" cells",
+				"the limit is "+strconv.Itoa(MaxCells)+", before `selectors` are applied, so split the image"))
 		}
 	}
 	return m, faults
@@ -95,7 +95,7 @@ func (a *Axis) validate() (Axis, []diag.Diagnostic) {
 	switch {
 	case a.Name == FeatureAxis:
 		fail(CodeBadAxis, a.Span, "an axis cannot be called `feature`",
-			"choose another name: `by-feature` fragments depend on `features`")
+			"choose another name, because `by-feature` is reserved for `features`")
 	case !ValidName(a.Name):
 		fail(CodeBadAxis, a.Span, "`"+a.Name+"` cannot be the name of an axis", nameHelp)
 	}

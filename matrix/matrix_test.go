@@ -82,7 +82,7 @@ func TestNewFaults(t *testing.T) {
 	const (
 		name  = " (use letters, digits, `.` and `-`, and begin with a letter or a digit)\n"
 		merge = " (merge the two lists of values, or rename one of the axes)\n"
-		few   = " (the limit is 100000, before `selectors` drop any: split the image)\n"
+		few   = " (the limit is 100000, before `selectors` are applied, so split the image)\n"
 	)
 	for _, test := range []struct{ axes, want string }{
 		{"", ""},
@@ -91,13 +91,13 @@ func TestNewFaults(t *testing.T) {
 			"12 -x T0301: `-x` cannot be the name of an axis" + name},
 		{"a=x_y,,ok", "3 x_y T0302: `x_y` cannot be a value of axis `a`" + name + "7  T0302: `` cannot be a value of axis `a`" + name},
 		{"a=x feature=y", "5 feature T0301: an axis cannot be called `feature` " +
-			"(choose another name: `by-feature` fragments depend on `features`)\n"},
+			"(choose another name, because `by-feature` is reserved for `features`)\n"},
 		{"arch=amd64,x86_64", "12 x86_64 T0302: unknown architecture `x86_64` (the values are `amd64` and `arm64`)\n"},
 		{"a b=x", "1 a T0303: axis `a` has no values (give it at least one value, or remove it)\n"},
 		{"a=x a=y b=p,q,p", "5 a T0304: axis `a` is declared twice" + merge +
 			"15 p T0304: axis `b` has the value `p` twice (remove one of the two)\n"},
 		{"a=" + numbers(100) + " b=" + numbers(1000), ""},
-		{"a=0,1 b=0,1 c=" + numbers(30000) + " d=0,1", "13 c T0305: axis `c` brings the matrix to 120000 cells" + few},
+		{"a=0,1 b=0,1 c=" + numbers(30000) + " d=0,1", "13 c T0305: with axis `c`, the matrix has 120000 cells" + few},
 	} {
 		if _, faults := matrix.New(axes(test.axes)); describe(faults) != test.want {
 			t.Errorf("%.40s: %s", test.axes, cmp.Diff(test.want, describe(faults)))

@@ -27,7 +27,7 @@ func selectors(text string) []matrix.Selector {
 func TestSelect(t *testing.T) {
 	t.Parallel()
 	const idleInclude = "T0310: this `include` selector matches no cell"
-	const idleExclude = "T0310: this `exclude` selector drops no cell"
+	const idleExclude = "T0310: this `exclude` selector excludes no cell"
 	for _, test := range []struct{ include, exclude, cells, faults string }{
 		{"", "", "home/amd64 home/arm64 pro/amd64 pro/arm64", ""},
 		{"edition=pro", "", "pro/amd64 pro/arm64", ""},
@@ -96,7 +96,7 @@ func TestSelectProperty(t *testing.T) {
 
 func TestParseSelect(t *testing.T) {
 	t.Parallel()
-	const help = " (write `axis=value`, with more values after commas: `axis=value,value`)\n"
+	const help = " (write `AXIS=VALUE`, or `AXIS=VALUE,VALUE` for several values)\n"
 	for _, test := range []struct{ args, want, faults string }{
 		{"edition=pro arch=arm64,channel=stable,edge edition=lite", "edition=pro,lite arch=arm64 channel=stable,edge", ""},
 		{"a=b=c", "a=b=c", ""},

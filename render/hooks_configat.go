@@ -28,7 +28,7 @@ func (w *Workspace) ConfigAt() func(name string) *Rendering {
 		}
 		if c := cells[name]; c != nil {
 			all := c.render(c.Image.newRenderer())
-			w.report.AddIn(c.name(), c.diags...)
+			c.addTo(w.report, c.diags...)
 			if i := slices.IndexFunc(all, func(r Rendering) bool { return r.Path() == name }); i >= 0 {
 				return &all[i]
 			}

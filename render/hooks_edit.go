@@ -35,11 +35,11 @@ func (w *Workspace) CanAdd(name Arg) (unnamed Document, _ []diag.Diagnostic) {
 	}
 	if other := w.Image(name.Value); other != nil {
 		f.checkUnique([]Arg{other.nameArg(), name}, "two images would be named `%s`",
-			"choose another name: it starts every slug")
+			"choose another name, since every slug starts with it")
 	}
 	if w.marker == layout.Image {
-		f.failAt(CodeNotTaken, name.Span, "a lone `"+layout.Image+"` is a workspace of one image",
-			"create a `"+layout.Workspace+"`, and move the image and its fragments into a directory beside it")
+		f.failAt(CodeNotTaken, name.Span, "a workspace without a tailor.yaml has only one image, its `"+layout.Image+"`",
+			"create a `"+layout.Workspace+"`, and move the image and its fragments into a subdirectory")
 	}
 	if len(f.diags) > 0 {
 		return unnamed, f.diags
@@ -79,6 +79,12 @@ func (i *Image) CheckAxis(axis Arg, values []Arg) []diag.Diagnostic {
 		axes[at].Add(v)
 	}
 	_, faults := matrix.New(axes)
+	for k, f := range faults {
+		if f.Code == matrix.CodeTwice && !f.Labels[len(f.Labels)-1].Span.IsCommandLine() {
+			faults[k].Message = "axis `" + axis.Value + "` already has the value `" + f.Primary().Span.Text() + "`"
+			faults[k].Help = "name only the new values"
+		}
+	}
 	return faults
 }
 
@@ -97,7 +103,7 @@ func (w *Workspace) NewFragment(img *Image, args []Arg) (*fragments.Fragment, []
 		}
 		_, more := fragments.Parse(name, other.fragmentInfo())
 		for _, f := range more {
-			f.Notes = append(f.Notes, "`"+other.Name+"` is in the same directory, so it would have this fragment too")
+			f.Notes = append(f.Notes, "`"+other.Name+"` is in the same directory, so this fragment would apply to it too")
 			faults = append(faults, f)
 		}
 	}
@@ -120,8 +126,9 @@ func (i *Image) fragmentPath(args []Arg) (string, []diag.Diagnostic) {
 		name, ok := strings.CutPrefix(arg.Value, feature)
 		switch {
 		case ok && (len(args) > 1 || strings.Contains(name, ",")):
-			return "", []diag.Diagnostic{diag.New(matrix.CodeBadSelect, arg.Span, "a feature combines with nothing",
-				"write `"+feature+"NAME` alone")}
+			return "", []diag.Diagnostic{diag.New(matrix.CodeBadSelect, arg.Span,
+				"`feature=` cannot be combined with other conditions",
+				"write only `"+feature+"NAME`")}
 		case ok:
 			return fragments.FeaturePath(name), nil
 		}

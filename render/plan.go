@@ -67,7 +67,7 @@ func (plan *Plan) addImage(img *Image, p *picker) {
 		switch {
 		case p.pick(c):
 			plan.Cells = append(plan.Cells, c)
-			plan.w.report.AddIn(c.name(), c.diags...)
+			c.addTo(plan.w.report, c.diags...)
 			c.diags = nil
 		case !plan.Partial:
 			plan.skipped[img] = plan.skipped[img].with(c)
@@ -119,7 +119,7 @@ func (s slugSet) with(cells ...*Cell) slugSet {
 	}
 	for _, c := range cells {
 		if len(c.Outputs) == 0 {
-			s[c.name()+"_"] = true
+			s[c.stem()+"_"] = true
 		}
 		for _, o := range c.Outputs {
 			s[o.Slug] = true
@@ -142,7 +142,7 @@ func (s slugSet) has(slug string) bool {
 // only the image name and the axis values.
 func (c *Cell) mayHaveSlug(slug string) bool {
 	if len(c.Outputs) == 0 {
-		return strings.HasPrefix(slug, c.name()+"_")
+		return strings.HasPrefix(slug, c.stem()+"_")
 	}
 	return slices.ContainsFunc(c.Outputs, func(o Output) bool { return o.Slug == slug })
 }

@@ -83,8 +83,8 @@ func (c *Cell) resolveBaseAndArch() {
 	case !hasAxis:
 		c.Arch = cmp.Or(arch, matrix.DefaultArch)
 	case arch != "" && arch != axis:
-		c.fail(CodeArchMismatch, at, "the base is for `"+arch+"`, the cell for `"+axis+"`",
-			"choose a base for each architecture, such as `ref: NAME-${arch}`",
+		c.fail(CodeArchMismatch, at, "the base is for `"+arch+"`, but the cell is for `"+axis+"`",
+			"choose a base for each architecture, such as `ref: \"NAME-${arch}\"`",
 			diag.Label{Span: c.Image.Matrix.Place(matrix.ArchAxis, axis), Text: "the value of the axis"})
 		c.diags[len(c.diags)-1].Labels[0].Text = "`" + arch + "`"
 	}

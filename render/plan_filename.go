@@ -49,11 +49,11 @@ func badFileName(name string) (cannot, help string) {
 	isControl := func(r rune) bool { return r < ' ' || r == 0x7f }
 	switch {
 	case strings.Contains(name, "/"):
-		return "contain a `/`", "remove it: every config is written to the directory of its image"
+		return "contain a `/`", "remove it, since every config is written to the directory of its image"
 	case strings.HasPrefix(name, "."):
 		return "begin with a dot", "begin it with a letter or a digit"
 	case name == layout.Workspace || name == layout.Image:
-		return "be `" + name + "`", "choose another name: tailor would read the file as one of its own"
+		return "be `" + name + "`", "choose another name, because tailor would read this file as a source"
 	case strings.ContainsFunc(name, isControl):
 		return "contain control characters", "write it on one line"
 	case len(name) > maxBytes:
@@ -105,7 +105,7 @@ func (plan *Plan) CheckFiles(flat bool) {
 			reported[n] = true
 			plan.w.report.Add(diag.New(CodeSameFile, n.Span,
 				"the configs of `"+other.Output.Slug+"` and `"+r.Output.Slug+"` would both be `"+name+"`",
-				"add `${"+distinguishingName(other, r)+"}`, which tells them apart"))
+				"add `${"+distinguishingName(other, r)+"}` to make the names different"))
 		}
 	}
 }

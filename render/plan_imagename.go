@@ -36,7 +36,7 @@ func (c *Cell) imageName(o Output) string {
 	case name == "":
 		cannot, help = "be empty", "write a name, or remove `imageName` to name the image after its slug"
 	case strings.Contains(name, "/"):
-		help = "remove it: `--images-dir` names the directory of the images"
+		help = "remove it; use `--images-dir` to choose the directory of the images"
 	}
 	if cannot != "" && len(c.diags) == before {
 		c.fail(CodeBadFileName, n, "the name of an image cannot "+cannot, help)
@@ -62,7 +62,7 @@ func (w *Workspace) checkImageNames() {
 				reported[n] = true
 				w.report.Add(diag.New(CodeSameImage, n.Span,
 					"the images of `"+other.Output.Slug+"` and `"+r.Output.Slug+"` would both be `"+name+"`",
-					"add `${"+distinguishingName(other, r)+"}`, which tells them apart"))
+					"add `${"+distinguishingName(other, r)+"}` to make the names different"))
 			}
 		}
 	}

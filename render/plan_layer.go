@@ -69,10 +69,15 @@ var (
 		moved: map[string]string{
 			"name": "image.yaml", "matrix": "image.yaml", "selectors": "image.yaml", "features": "image.yaml",
 			"operation": "image.yaml", "checks": "image.yaml", "imageName": "image.yaml", "baseImages": "tailor.yaml",
-			"match": "the path of the fragment, as in `by-edition+arch/pro+arm64.yaml`", // of the original tailor
+			"match": conditionPath, // of the original tailor
+			"when":  conditionPath, "if": conditionPath, "unless": conditionPath, "condition": conditionPath,
 		},
 	}
 )
+
+// conditionPath says where the condition of a fragment belongs.
+const conditionPath = "the path of the fragment, as in `by-edition+arch/pro+arm64.yaml` for two axes; " +
+	"`tailor add fragment` creates such a file"
 
 // File returns the source file of the layer.
 func (l *Layer) File() *source.File { return l.file }
@@ -111,8 +116,12 @@ func (w *Workspace) loadLayers(img *Image) {
 
 // sharedParams makes a layer from the params of tailor.yaml. They are defaults, so an image can override them.
 func (f *faults) sharedParams(n *yamltree.Node, img *Image) *directives.Layer {
-	f.add(directives.Check(n, false)...)
+	misplaced := directives.Check(n, false)
+	f.add(misplaced...)
 	f.checkSection("params", n, img)
+	if len(misplaced) > 0 { // merging it would only give errors that follow from these
+		return nil
+	}
 	return &directives.Layer{Root: nestUnder(n, "params", directives.KeyDefault), Reason: "all images"}
 }
 
@@ -195,7 +204,7 @@ func (f *faults) checkSection(name string, n *yamltree.Node, img *Image) {
 	for _, e := range body.Entries {
 		if axis, ok := img.Matrix.Axis(e.Key.Name); ok {
 			f.failAt(CodeParamShadowsAxis, e.Key.Span, "the param `"+e.Key.Name+"` has the name of an axis",
-				"give the param another name: `${"+e.Key.Name+"}` is the value of the axis",
+				"rename the param, because `${"+e.Key.Name+"}` is the value of the axis",
 				diag.Label{Span: axis.Span, Text: "the axis"})
 		}
 	}

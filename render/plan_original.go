@@ -28,7 +28,7 @@ func (plan *Plan) warnOfOriginalOrder() {
 		}
 		for phase, m := range mergers {
 			if first, second := c.orderSensitiveLayers(m, phase); first != nil {
-				plan.w.report.AddIn(c.name(), originalOrderWarning(first, second))
+				c.addTo(plan.w.report, originalOrderWarning(first, second))
 			}
 		}
 	}
@@ -73,10 +73,11 @@ func originalOrderWarning(first, second *Layer) diag.Diagnostic {
 	}
 	return diag.Diagnostic{
 		Severity: diag.Warning, Code: CodeOriginalOrder,
-		Message: "the original tailor merges `" + second.Path + "` before `" + first.Path + "`, which gives other data",
-		Labels:  []diag.Label{label(second, "merged second here"), label(first, "merged first here")},
-		Help: "write the result that you want with `$set` into a fragment for the values that both name; " +
-			"if this order is right, add `warnings: { " + string(CodeOriginalOrder) + ": off }` to tailor.yaml",
+		Message: "the original tailor merges `" + second.Path + "` before `" + first.Path + "`, which gives a " +
+			"different result",
+		Labels: []diag.Label{label(second, "merged second here"), label(first, "merged first here")},
+		Help: "`$set` the result that you want in a fragment for the values that both share; if this order is right, add " +
+			"`warnings: { " + string(CodeOriginalOrder) + ": off }` to tailor.yaml",
 	}
 }
 

@@ -38,7 +38,7 @@ func parseOverrides(args []Arg) (overrides []*override, found []diag.Diagnostic)
 				"write `--set NAME=VALUE`, such as `--set version=1.2.3`"))
 		case !utf8.ValidString(text):
 			found = append(found, diag.New(CodeOverride, arg.Span, "the value of `"+name+"` is not UTF-8",
-				"convert it: a config is a text in UTF-8"))
+				"convert it to UTF-8, the encoding of the configs"))
 		default:
 			overrides = slices.DeleteFunc(overrides, func(o *override) bool { return o.name.Value == name })
 			overrides = append(overrides, newOverride(arg, name, text))
@@ -95,7 +95,7 @@ func (c *Cell) applyOverrides(m *directives.Merger) {
 	for _, o := range c.Image.w.overrides {
 		if n := c.setup.Get("params").Get(o.name.Value); n != nil && !n.Span.IsCommandLine() {
 			d := diag.New(CodeOverride, o.name.Span, "the param `"+o.name.Value+"` has `$force`, so it cannot be overridden",
-				"remove the `$force`, or leave out this `--set`")
+				"remove the `$force`, or omit this `--set`")
 			d.Labels = append(d.Labels, n.Label("forced here"))
 			c.add(d)
 		}
@@ -146,11 +146,11 @@ func (w *Workspace) unknownParam(o *override) diag.Diagnostic {
 	hasAxis := func(img *Image) bool { return slices.Contains(img.Matrix.AxisNames(), name) }
 	if name == matrix.ArchAxis || slices.ContainsFunc(w.Images, hasAxis) {
 		return diag.New(CodeOverride, o.name.Span, "`"+name+"` is an axis, not a param",
-			"write `--select "+o.arg.Value+"` for the cells with this value")
+			"to select the cells that have this value, write `--select "+o.arg.Value+"`")
 	}
 	help := "declare it with a default value under `params:` in image.yaml or tailor.yaml"
 	if strings.Contains(name, ".") {
-		help = "`--set` takes no path into the config: declare a param under `params:`, and write `${NAME}` as the value"
+		help = "`--set` cannot set a path in the config; declare a param under `params:`, and use it there as `${NAME}`"
 	}
 	return diag.New(CodeOverride, o.name.Span, "unknown param `"+name+"`", diag.Suggest(name, w.ParamNames(), help))
 }

@@ -81,11 +81,11 @@ func (s *stream) reportFaults() {
 			if !s.rendered[i] && s.w.Context().Err() == nil {
 				s.renderCell(0, i)
 			}
-			s.w.report.AddIn(c.name(), c.diags...)
+			c.addTo(s.w.report, c.diags...)
 			if errors += countErrors(c.diags); errors > maxErrors && i+1 < len(s.Cells) {
 				s.w.report.Add(diag.New(CodeTooManyErrors, source.Span{},
 					"stopped after 100,000 errors, with "+diag.Count(len(s.Cells)-i-1, "cell")+" left",
-					"fix the errors of the first cells, then run again"))
+					"fix the errors that are shown, and run tailor again"))
 			}
 		}
 		c.diags = nil

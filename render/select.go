@@ -84,7 +84,7 @@ func (w *Workspace) resolveNames(args []Arg, allowImages bool, p *picker) map[st
 			found[arg.Value] = true
 		case strings.ContainsAny(arg.Value, "*?"):
 			p.report.Add(diag.New(CodeUnknownName, arg.Span, "unknown image or cell `"+arg.Value+"`",
-				"tailor has no patterns for names: pick cells with `--select AXIS=VALUE`; `tailor matrix` lists the values"))
+				"names cannot have wildcards; select cells with `--select AXIS=VALUE`, and see `tailor matrix` for the values"))
 		case w.Slug(arg.Value) != "":
 			arg.Value = w.Slug(arg.Value)
 			found[arg.Value], p.unmatched[arg.Value] = true, true
@@ -102,7 +102,7 @@ func (w *Workspace) unknownName(arg Arg) diag.Diagnostic {
 	names := w.imageNames()
 	if slices.Contains(names, arg.Value) {
 		return diag.New(CodeUnknownName, arg.Span, "`"+arg.Value+"` is an image, not a cell",
-			"write `"+arg.Value+"` without `--cell` to take all its cells")
+			"write `"+arg.Value+"` without `--cell` to select all its cells")
 	}
 	if layout.Stem(arg.Value) != arg.Value || len(w.slugsOf(arg.Value)) > 1 {
 		return w.unknownFile(arg)
@@ -118,11 +118,11 @@ func (w *Workspace) unknownName(arg Arg) diag.Diagnostic {
 	help := "`tailor list` lists the images"
 	switch near := diag.Nearest(matrix.Image(arg.Value), names); {
 	case strings.Contains(arg.Value, "="):
-		help = "write `--select " + arg.Value + "` for the cells with a value"
+		help = "to select cells by value, write `--select " + arg.Value + "`"
 	case slices.Contains([]string{".", "./", "./...", "all", "images", "axes"}, arg.Value):
-		help = "leave it out: without a name, tailor takes all images"
+		help = "omit it; without a name, tailor selects all images"
 	case slices.Contains([]string{"cells", "variants", "configs", "slugs"}, arg.Value):
-		help = "`tailor matrix` lists the cells; without a name, a command takes all"
+		help = "omit it to select all cells; `tailor matrix` lists them"
 	case near != "" && strings.Contains(arg.Value, "_"):
 		help = "did you mean the image `" + near + "`, whose slugs start with `" + near + "_`?"
 	case near != "":
@@ -141,17 +141,21 @@ func (w *Workspace) parseSelect(args []Arg, p *picker) {
 	pins, faults := matrix.ParseSelect(args)
 	p.selector = pins
 	var matrices []matrix.Matrix
+	isEmpty := func(given map[string]bool) bool { return given != nil && len(given) == 0 }
 	for _, img := range w.Images {
-		if p.mayPickFrom(img) || p.slugs != nil && len(p.slugs) == 0 { // an unknown --cell is an error already
+		if p.mayPickFrom(img) || isEmpty(p.names) || isEmpty(p.slugs) { // an unknown name is an error already
 			matrices = append(matrices, img.Matrix)
 		}
 	}
-	for _, f := range append(faults, matrix.Selectable(matrices).Check(pins)...) {
+	for k, f := range append(faults, matrix.Selectable(matrices).Check(pins)...) {
 		axis := f.Primary().Span.Text()
 		hasAxis := func(img *Image) bool { return slices.Contains(img.Matrix.AxisNames(), axis) }
+		if k < len(faults) && (axis == matrix.ArchAxis || slices.ContainsFunc(w.Images, hasAxis)) {
+			f.Message = "the axis `" + axis + "` needs a value"
+		}
 		if i := slices.IndexFunc(w.Images, hasAxis); i >= 0 && f.Code == matrix.CodeSelectAxis {
 			f.Message = "no selected image has the axis `" + axis + "`"
-			f.Help = "`" + w.Images[i].Name + "` has it: name this image, or leave the axis out"
+			f.Help = "`" + w.Images[i].Name + "` has this axis; select that image, or omit the axis"
 		}
 		p.report.Add(f)
 	}
@@ -188,7 +192,7 @@ func (p *picker) pick(c *Cell) bool {
 	outputs := c.Outputs
 	if len(c.Outputs) == 0 {
 		outputs = []Output{{}}
-		for _, slug := range p.byStem[c.name()] {
+		for _, slug := range p.byStem[c.stem()] {
 			if c.mayHaveSlug(slug) {
 				outputs = append(outputs, Output{Slug: slug})
 			}
@@ -259,6 +263,13 @@ func (w *Workspace) emptySelection(s Selection) diag.Diagnostic {
 			at.Start, at.End = min(at.Start, arg.Span.Start), max(at.End, arg.Span.End)
 		}
 	}
-	return diag.New(CodeEmptySelection, at, "no cell matches the selection",
-		"`tailor slugs` lists the cells; a cell with `skip: true` must be named")
+	help := "a cell must match all names and flags at once; `tailor matrix` lists the cells with their values"
+	hasSkip := func(img *Image) bool {
+		return img.Skip || slices.ContainsFunc(img.layers, func(l *Layer) bool { return isTrue(l.skip) })
+	}
+	d := diag.New(CodeEmptySelection, at, "no cell matches the selection", help)
+	if slices.ContainsFunc(w.Images, hasSkip) {
+		d.Notes = []string{"a cell with `skip: true` is selected only if you name it"}
+	}
+	return d
 }

@@ -90,7 +90,7 @@ func (w *Workspace) indexFileNames() *fileNameIndex {
 			continue
 		}
 		for _, c := range reopened.Evaluate(img) {
-			names.report.AddIn(c.name(), c.diags...)
+			c.addTo(&names.report, c.diags...)
 			for _, o := range c.Outputs {
 				stem := layout.Stem(o.File)
 				names.slugs[stem] = append(names.slugs[stem], o.Slug)
@@ -139,17 +139,17 @@ func (w *Workspace) unknownFile(arg Arg) diag.Diagnostic {
 	if slugs := w.slugsOf(arg.Value); len(slugs) > 1 {
 		return diag.New(CodeUnknownName, arg.Span,
 			diag.Count(len(slugs), "config")+" have the file name `"+path.Base(arg.Value)+"`",
-			"write the directory of the image before it, or one of the slugs "+diag.ListAtMost(slugs, 4))
+			"add the directory of the image, or use one of the slugs "+diag.ListAtMost(slugs, 4))
 	}
 	names, help := w.indexFileNames(), "`tailor slugs` lists the cells"
 	if near := diag.Nearest(layout.Stem(path.Base(arg.Value)), slices.Sorted(maps.Keys(names.slugs))); near != "" {
 		help = "did you mean `" + near + path.Ext(arg.Value) + "`?"
 	}
 	if base := path.Base(arg.Value); base == layout.Image || base == layout.Workspace || layout.IsFragment(arg.Value) {
-		help = "leave it out: tailor finds its sources itself; `tailor affected " + arg.Value +
-			"` lists the cells that use this one"
+		help = "omit it, since tailor finds its sources itself; `tailor affected " + arg.Value + "` lists the cells that " +
+			"use this file"
 	} else if names.report.Errors() > 0 {
-		help = "errors keep some configs from getting their names: `tailor validate` shows them"
+		help = "the file names of some configs are unknown because of errors; `tailor validate` shows them"
 	}
 	return diag.New(CodeUnknownName, arg.Span, "no config has the file name `"+arg.Value+"`", help)
 }

@@ -10,27 +10,28 @@ import (
 // cellIndex indexes the cells of a plan, so that diagnostics can describe which cells they apply to.
 type cellIndex struct {
 	cellCount int              // the number of indexed cells, to detect a stale index
-	byName    map[string]*Cell // by each slug, and by [Cell.name]
+	byName    map[string]*Cell // by each slug
 	images    map[*Image]*imageCells
 }
 
 // imageCells holds the selected cells of one image, and a function that describes a subset of them.
 type imageCells struct {
-	all      []matrix.Cell
-	describe func([]matrix.Cell) string // nil until it is needed
+	all       []matrix.Cell
+	slugCount int
+	describe  func([]matrix.Cell) string // nil until it is needed
 }
 
 func indexCells(cells []*Cell) cellIndex {
 	x := cellIndex{len(cells), make(map[string]*Cell, len(cells)), map[*Image]*imageCells{}}
 	for _, c := range cells {
-		x.byName[c.name()] = c
-		for _, o := range c.Outputs {
-			x.byName[o.Slug] = c
-		}
 		if x.images[c.Image] == nil {
 			x.images[c.Image] = &imageCells{}
 		}
 		x.images[c.Image].all = append(x.images[c.Image].all, c.Values)
+		for _, slug := range c.slugs() {
+			x.byName[slug] = c
+			x.images[c.Image].slugCount++
+		}
 	}
 	return x
 }
@@ -58,5 +59,5 @@ func (plan *Plan) describeCells(names []string) string {
 	if img.describe == nil {
 		img.describe = matrix.Describer(img.all)
 	}
-	return strconv.Itoa(len(subset)) + " of " + diag.Count(len(img.all), "cell") + ": " + img.describe(subset)
+	return strconv.Itoa(len(names)) + " of " + diag.Count(img.slugCount, "cell") + ": " + img.describe(subset)
 }

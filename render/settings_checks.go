@@ -120,7 +120,7 @@ func (f *faults) matchRegexp(item *yamltree.Node) *regexp.Regexp {
 	if bad, ok := errors.AsType[*syntax.Error](err); ok {
 		help := "write `\\` before a special character to match it, as in `\\(`"
 		if bad.Code == syntax.ErrInvalidPerlOp {
-			help = "the regular expressions are those of Go, without look-ahead and look-behind: write two rules"
+			help = "tailor uses Go's regular expressions, which have no look-ahead or look-behind; write two rules instead"
 		}
 		start := strings.Index(n.Value, bad.Expr)
 		at := subSpan(scalarArg(n), start, start+len(bad.Expr))

@@ -3,6 +3,7 @@ package render
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"tailor/internal/diag"
@@ -101,13 +102,15 @@ func (k keySpec) unknownKeyHelp(e yamltree.Entry) string {
 	case hasConfig && slices.Contains(ConfigKeys, key) && (key != "output" || e.Value.Kind == yamltree.Map):
 		return "put `" + key + "` below `config:`"
 	case hasConfig && ic.SectionOf(key) != "" && habit.KeyHelp(key) == "":
-		return "put it into the config: write `config: { " + ic.SectionOf(key) + ": { " + key + ": ... } }`"
+		return "move it into the config: `config: { " + ic.SectionOf(key) + ": { " + key + ": ... } }`"
 	case hasConfig && key == "include" && len(e.Value.Items) > 0 && e.Value.Items[0].Kind == yamltree.Map:
 		return habit.KeyHelp("only")
+	case key == "enabled" && e.Value.Value == "true", key == "disabled" && e.Value.Value == "false":
+		return "remove it, since everything is enabled unless it has `skip: true`"
 	case k.otherToolHelp(key) != "":
 		return k.otherToolHelp(key)
 	case hasConfig:
-		return diag.Suggest(key, k.names, "move it below `config:` if Image Customizer reads it, else remove it")
+		return diag.Suggest(key, k.names, "move it under `config:` if it is a key of Image Customizer; otherwise remove it")
 	}
 	return diag.Suggest(key, k.names, "the keys are "+diag.List(k.names))
 }
@@ -237,8 +240,12 @@ func (f *faults) mapList(n *yamltree.Node, key, what, help string) []*yamltree.N
 func (f *faults) getBool(n *yamltree.Node, key string) bool {
 	v := n.Get(key)
 	if !v.IsNull() && (v.Kind != yamltree.Scalar || v.Type != yamltree.Bool) {
-		f.fail(CodeWrongShape, v, "`"+key+"` must be `true` or `false`, not "+describeNode(v),
-			"write `"+key+": true`, without quotes")
+		got, meant := describeNode(v), !slices.Contains([]string{"false", "no", "off", "0"}, strings.ToLower(v.Value))
+		if v.Kind == yamltree.Scalar && v.Type == yamltree.String {
+			got = "the string " + got
+		}
+		f.fail(CodeWrongShape, v, "`"+key+"` must be `true` or `false`, not "+got,
+			"write `"+key+": "+strconv.FormatBool(meant)+"`")
 	}
 	return isTrue(v)
 }

@@ -149,7 +149,7 @@ func (f *faults) decodeName(n *yamltree.Node, img *Image) {
 	help := "write `name: NAME` on the first line"
 	switch name := path.Base(img.Dir); {
 	case path.Base(img.Path) != layout.Image:
-		help = "write `- name: NAME` first"
+		help = "start the item with `- name: NAME`"
 	case matrix.ValidImageName(name) && img.Dir != ".":
 		help = "write `name: " + name + "` on the first line, like its directory"
 	}
@@ -158,9 +158,9 @@ func (f *faults) decodeName(n *yamltree.Node, img *Image) {
 
 // BadName returns the error for an invalid image name.
 func BadName(name Arg) diag.Diagnostic {
-	help := "use letters, digits, `.` and `-`: `_` separates the parts of a slug"
+	help := "use letters, digits, `.` and `-`; `_` is reserved to separate the parts of a slug"
 	if name.Value == "." || name.Value == ".." {
-		help = "it would be a directory: use a letter or a digit too"
+		help = "add a letter or a digit, because this name would refer to a directory"
 	}
 	return diag.New(CodeBadName, name.Span, "`"+name.Value+"` cannot be the name of an image", help)
 }
@@ -200,7 +200,7 @@ func (f *faults) decodeMatrix(n *yamltree.Node, img *Image) {
 			items, name := e.Value.Items, e.Key.Name
 			if slices.Contains(selectorsKeys.names, name) && len(items) > 0 && items[0].Kind == yamltree.Map { // GitHub syntax
 				f.failAt(CodeUnknownKey, e.Key.Span, "`"+name+"` is not an axis",
-					"write `selectors: { "+name+": [...] }` beside `matrix:`")
+					"write `selectors: { "+name+": [...] }` next to `matrix:`")
 				continue
 			}
 			axes = append(axes, matrix.NewAxis(keyArg(e.Key), f.stringList(e.Value, e.Key.Name)...))
@@ -236,8 +236,8 @@ func (f *faults) decodeSelectors(n *yamltree.Node, img *Image) {
 		}
 	}
 	if count == 0 && !hasError(f.diags) {
-		f.fail(CodeNoCells, node, "the selectors leave no cell of the matrix",
-			"remove an `exclude` selector, or add an `include` one")
+		f.fail(CodeNoCells, node, "the selectors exclude every cell of the matrix",
+			"remove an `exclude` selector or make it more specific, because `exclude` wins over `include`")
 	}
 }
 

@@ -87,7 +87,7 @@ func (w *Workspace) readSchema(name Arg) (*yamltree.Node, []diag.Diagnostic) {
 		return fail(configschema.CodeNotFound, "the schema `"+name.Value+"` is outside the workspace",
 			"put a copy into the workspace, and write its path, relative to this file")
 	case errors.Is(doc.err, fs.ErrNotExist):
-		help := "paths have `/`, and are relative to the file that names the schema"
+		help := "the path is relative to this file, with `/` between directories"
 		if near := NearFile(w.files, name.Value, file); near != "" {
 			help = "did you mean `" + near + "`?"
 		}

@@ -63,7 +63,8 @@ func (w *Workspace) openWorkspaceFile(name string) {
 	w.forOriginal = w.toolchains != nil
 	var f faults
 	f.checkKeys(root, "tailor.yaml", workspaceKeys)
-	f.choice(root, "schemaVersion", []string{"1"}, "unknown schema version", "this tailor reads `schemaVersion: 1`")
+	f.choice(root, "schemaVersion", []string{"1"}, "unknown schema version",
+		"this version of tailor supports `schemaVersion: 1`")
 	before := len(f.diags)
 	w.defaultOutputs = f.get(f.get(root, "defaults", yamltree.Map), "outputs", yamltree.List)
 	w.params = f.get(root, "params", yamltree.Map)
@@ -92,7 +93,7 @@ func (w *Workspace) openWorkspaceFile(name string) {
 	}
 	if len(w.Images) == 0 && w.report.Errors() == 0 {
 		w.report.Add(diag.New(CodeNoImages, file.Whole(), "the workspace has no image",
-			"make one with `tailor add image NAME`"))
+			"create one with `tailor add image NAME`"))
 	}
 }
 
@@ -115,7 +116,7 @@ func (f *faults) baseImages(root *yamltree.Node) []*yamltree.Node {
 			out, names = append(out, n), append(names, scalarArg(name))
 		}
 	}
-	f.checkUnique(names, "two base images are named `%s`", "give one of them another name")
+	f.checkUnique(names, "two base images are named `%s`", "rename one of them")
 	return out
 }
 
@@ -131,7 +132,7 @@ func (f *faults) warnings(root *yamltree.Node) map[diag.Code]bool {
 		switch {
 		case !slices.Contains(Warnings, diag.Code(name)):
 			f.failAt(CodeBadValue, e.Key.Span, "unknown warning `"+name+"`",
-				"write the code as a warning shows it, such as `T0413`; errors cannot be turned off")
+				"use the code of a warning, such as `T0413`; errors cannot be turned off")
 		case !f.expectKind(yamltree.Scalar, e.Value, name):
 		case e.Value.Value != "off" && e.Value.Value != "false":
 			f.fail(CodeBadValue, e.Value, "a warning cannot be set to `"+e.Value.Value+"`",
@@ -157,7 +158,8 @@ func (w *Workspace) decodeSettings(root *yamltree.Node, f *faults) Settings {
 	if s.BundleRoot == "." {
 		s.BundleRoot = ""
 	} else if n := render.Get("bundleRoot"); strings.ReplaceAll(s.BundleRoot+"/", "../", "") != "" {
-		f.fail(CodeBadValue, n, "`bundleRoot` cannot be `"+n.Value+"`", "write a directory above the root, such as `..`")
+		f.fail(CodeBadValue, n, "`bundleRoot` cannot be `"+n.Value+"`",
+			"write a directory that contains the workspace, such as `..`")
 	}
 	s.NoAssets = f.choice(render, "assets", []string{"copy", "none"}, "`assets` cannot be",
 		"write `assets: copy`, the default, or `assets: none`") == "none"

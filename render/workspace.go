@@ -175,7 +175,7 @@ func (w *Workspace) checkNames() {
 			names = append(names, img.nameArg())
 		}
 	}
-	f.checkUnique(names, "two images are named `%s`", "give one of them another name: it starts every slug")
+	f.checkUnique(names, "two images are named `%s`", "rename one of them, since every slug starts with the name")
 	w.report.Add(f.diags...)
 	for _, arg := range w.Settings.ExportImages {
 		w.findOrReport(arg, CodeExportImage, " in `export.images`")

@@ -94,7 +94,7 @@ func readFault(name string, err error) diag.Diagnostic {
 	cause, help := diag.Cause(err), ""
 	if Escapes(err) {
 		cause = "it is outside the workspace"
-		help = "put the file into the workspace: links that leave it, and absolute links, are not followed"
+		help = "move the file into the workspace, because tailor does not follow absolute links or links that leave it"
 	}
 	return diag.New(CodeRead, source.NewPath(name).Whole(), fmt.Sprintf("cannot read `%s`: %s", name, cause), help)
 }

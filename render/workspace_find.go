@@ -70,7 +70,7 @@ func placeIn(dir string, markers ...string) Place {
 
 func noWorkspaceError(message string) *diag.Diagnostic {
 	d := diag.New(CodeNoWorkspace, source.NewPath(".").Whole(), message,
-		"change into a workspace, name one with `--manifest PATH`, or start one with `tailor init NAME`")
+		"change to the directory of a workspace, use `--manifest PATH`, or create one with `tailor init NAME`")
 	return &d
 }
 

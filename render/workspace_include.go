@@ -4,6 +4,7 @@ import (
 	"errors"
 	"io/fs"
 	"path"
+	"path/filepath"
 	"strings"
 
 	"tailor/directives"
@@ -20,12 +21,16 @@ func (i *Image) loadInclude(directive string, n *yamltree.Node) (id string, root
 	doc := i.w.loadIncluded(name)
 	f := faults{merged: true}
 	switch {
-	case path.IsAbs(n.Value) || strings.Contains(n.Value, `\`):
-		f.fail(CodeIncludeEscape, n, "`"+n.Value+"` must be a relative path with `/`",
-			"write a path relative to the directory of the image")
+	case path.IsAbs(n.Value):
+		f.fail(CodeIncludeEscape, n, "`"+n.Value+"` must be a relative path",
+			"put the file into the workspace, and write its path relative to the directory of the image")
+	case strings.Contains(n.Value, `\`):
+		f.fail(CodeIncludeEscape, n, "`"+n.Value+"` has a backslash", "separate directories with `/`")
+	case Escapes(doc.err) && !filepath.IsLocal(name):
+		f.fail(CodeIncludeEscape, n, "`"+n.Value+"` is outside the workspace", "move the file into the workspace")
 	case Escapes(doc.err):
 		f.fail(CodeIncludeEscape, n, "`"+n.Value+"` is outside the workspace",
-			"move the file into the workspace: links that leave it are not followed")
+			"move the file into the workspace, because tailor does not follow links that leave it")
 	case errors.Is(doc.err, fs.ErrNotExist):
 		f.fail(CodeIncludeTarget, n, "the file `"+name+"` does not exist", i.w.missingIncludeHelp(n, name))
 	case doc.err != nil:
@@ -34,7 +39,7 @@ func (i *Image) loadInclude(directive string, n *yamltree.Node) (id string, root
 		id = doc.file.Path
 		root, f.diags = yamltree.Text(doc.file)
 	case doc.looksLikePlainText():
-		f.fail(CodeIncludeText, n, "`"+n.Value+"` holds text, not YAML", "did you mean `$text: "+n.Value+"`?")
+		f.fail(CodeIncludeText, n, "`"+n.Value+"` contains plain text, not YAML", "use `$text` in place of `"+directive+"` to read it as a string")
 	default:
 		id = doc.file.Path
 		root, f.diags = doc.parse()
@@ -68,14 +73,14 @@ func (d *cachedFile) looksLikePlainText() bool {
 // root.
 func (w *Workspace) missingIncludeHelp(n *yamltree.Node, name string) string {
 	near := NearFile(w.files, n.Value, name)
-	named := template.Is(n.Span.Text()) // the path has names
+	named := template.Is(n.Span.Text()) // the path has names, so the similar file may be that of another cell
 	switch {
 	case near != "" && named:
-		return "did you mean `" + near + "`? Each selected cell needs the file that its path names"
+		return "each selected cell needs its own file, so create it, or rename `" + near + "` if that is misspelled"
 	case near != "":
 		return "did you mean `" + near + "`?"
 	case named:
-		return "create it: each selected cell needs the file that its path names"
+		return "create it, since each selected cell needs its own file"
 	}
 	return "paths are relative to the directory of the image"
 }

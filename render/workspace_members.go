@@ -73,7 +73,7 @@ func (w *Workspace) decodeExclude(images *yamltree.Node, dirs, nonImages []strin
 			excluded[dir] = true
 		}
 		isBelow := func(dir string) bool { return strings.HasPrefix(dir, name+"/") }
-		const idle = "this excludes no image"
+		const idle = "this pattern excludes no image"
 		switch {
 		case !slices.Contains(dirs, name) && slices.ContainsFunc(dirs, isBelow):
 			f.warnUnmatchedEntry(m, idle, name+"/**")
@@ -169,7 +169,7 @@ func (w *Workspace) expectMember(m Arg, dir string, f *faults) bool {
 // expectLocalGlob reports whether m is a valid path or glob inside the workspace. If not, it adds an error.
 func (f *faults) expectLocalGlob(m Arg) bool {
 	if dir := layout.MemberDir(m.Value); path.IsAbs(dir) || dir == ".." || strings.HasPrefix(dir, "../") {
-		f.failAt(CodeBadPattern, m.Span, "`"+m.Value+"` is outside the workspace", "write a path below the root")
+		f.failAt(CodeBadPattern, m.Span, "`"+m.Value+"` is outside the workspace", "write a path inside the workspace")
 		return false
 	}
 	return f.expectGlob(m)

@@ -44,7 +44,8 @@ func withRenameHelp(dir string, d *diag.Diagnostic) *diag.Diagnostic {
 
 // notReadWarning returns the warning that tailor skips the file or link name, for the reason why.
 func notReadWarning(name, why, help string) []diag.Diagnostic {
-	return []diag.Diagnostic{diag.Warn(CodeNotRead, source.NewPath(name).Whole(), "`"+name+"` is not read: "+why, help)}
+	return []diag.Diagnostic{diag.Warn(CodeNotRead, source.NewPath(name).Whole(),
+		"`"+name+"` is ignored: "+why, help)}
 }
 
 // overlookedImage returns a warning if dir, which is not a member, seems to be meant as an image: it is a link that is
@@ -59,11 +60,11 @@ func (w *Workspace) overlookedImage(dir string) []diag.Diagnostic {
 		return notReadWarning(dir, "the link is absolute or leaves the workspace",
 			"move the image into the workspace"+exclude)
 	case errors.Is(err, fs.ErrNotExist) && path.Ext(dir) == "":
-		return notReadWarning(dir, "the link leads nowhere", "repair it if it is an image"+exclude)
+		return notReadWarning(dir, "it is a broken link", "repair it if it is an image"+exclude)
 	case err != nil || !info.IsDir():
 	case dir == "." && imageErr == nil && w.looksLikeImage(layout.Image):
-		return notReadWarning(layout.Image, "images are in the directories below `"+w.marker+"`",
-			"write `images: { members: [., \"*\"] }` there, or move the image into a directory")
+		return notReadWarning(layout.Image, "images must be in subdirectories next to `"+w.marker+"`",
+			"write `images: { members: [., \"*\"] }` in that file, or move the image into a subdirectory")
 	default:
 		if other := findMisnamed(w.FS, dir, layout.Image); other != "" && w.looksLikeImage(other) {
 			return notReadWarning(other, "an image is defined by `"+layout.Image+"`", "rename it"+exclude)
@@ -108,7 +109,8 @@ func (w *Workspace) warnOfMisnamedFiles(place Place) {
 // warnUnmatchedEntry adds a warning about m, an entry of `images.members` or `images.exclude` that matches no image.
 // suggestion is what the user may have meant, or "".
 func (f *faults) warnUnmatchedEntry(m Arg, message, suggestion string) {
-	d := diag.Warn(CodeIdleMember, m.Span, message, "name directories of images, from the root, or remove the entry")
+	d := diag.Warn(CodeIdleMember, m.Span, message,
+		"list the directories of images, relative to the workspace root, or remove the entry")
 	if suggestion != "" {
 		d.Help = "did you mean `" + suggestion + "`?"
 	}

@@ -25,11 +25,7 @@ func NearFile(root fs.FS, written, name string) string {
 			return ""
 		}
 		if entries, err := fs.ReadDir(root, path.Clean(dir)); err == nil {
-			var names []string
-			for _, e := range entries {
-				names = append(names, e.Name())
-			}
-			near := diag.Nearest(missing, names)
+			near := nearEntry(missing, entries)
 			if _, err := fs.Stat(root, path.Join(dir, near+below)); near == "" || err != nil {
 				return ""
 			}
@@ -37,6 +33,19 @@ func NearFile(root fs.FS, written, name string) string {
 		}
 		below = "/" + missing + below
 	}
+}
+
+// nearEntry returns the name among entries that missing is probably a misspelling of, or "". A common extension alone
+// does not make two names similar.
+func nearEntry(missing string, entries []fs.DirEntry) string {
+	stem := func(name string) string { return strings.TrimSuffix(name, path.Ext(name)) }
+	var names []string
+	for _, e := range entries {
+		if path.Ext(e.Name()) != path.Ext(missing) || diag.Nearest(stem(missing), []string{stem(e.Name())}) != "" {
+			names = append(names, e.Name())
+		}
+	}
+	return diag.Nearest(missing, names)
 }
 
 // InGit reports whether a path leads into a `.git` directory. tailor neither reads nor writes there.

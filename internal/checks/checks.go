@@ -78,7 +78,7 @@ func (c Config) Check(ctx context.Context, rules ...*Rule) []diag.Diagnostic {
 		if found = append(found, r.Test(c, r)...); len(found) > maxFaults {
 			return append(found[:maxFaults], diag.New(CodeTooMany, c.Home,
 				"the checks of this config stopped after "+diag.Count(maxFaults, "problem"),
-				"fix those that are shown, then run again"))
+				"fix the problems that are shown, and run tailor again"))
 		}
 	}
 	return found

@@ -65,17 +65,18 @@ func (c Config) missingFault(r *Rule, path yamltree.Path, n *yamltree.Node, want
 	}
 	step := want.Below("")
 	name := want.Below(displayPath(path))
-	d := diag.Diagnostic{Code: CodeMissing, Path: name, Message: "`" + name + "` is missing", Help: "add it"}
+	d := diag.Diagnostic{Code: CodeMissing, Path: name, Message: "`" + name + "` is missing", Help: "add it, or remove the rule"}
 	text := "it has no `" + step + "`"
 	if kind := containerKind(want); n.Kind != kind {
 		text = "this is " + directives.Shown(n)
-		d.Help = "write a " + kind.String() + " that has it"
+		d.Help = "write a " + kind.String() + " that contains it"
 	} else if near := diag.Nearest(want.Key, n.Keys()); near != "" {
-		d.Help = "is `" + near + "` meant to be `" + want.Key + "`?"
+		d.Help = "is `" + near + "` a misspelling of `" + want.Key + "`?"
 	}
 	d.Labels = []diag.Label{c.label(path, n, text), {Span: r.Span, Text: "required here"}}
 	if unset := c.Unset(append(slices.Clip(path), want)); unset != nil {
 		text := "removed here (" + c.Reason(unset) + ")"
+		d.Help, d.Labels[0].Text = "remove the `$unset`, or set the value in a later fragment", ""
 		d.Labels = append(d.Labels, diag.Label{Span: unset.Span, Text: text, Via: unset.Via.Sites()})
 	}
 	return d
@@ -144,7 +145,7 @@ func Refs(to []*Rule) Test {
 			}
 			if len(names) > 0 {
 				d.Notes = []string{knownValuesNote(names)}
-				d.Help = diag.Suggest(n.Value, names, "write one of these, or add it there")
+				d.Help = diag.Suggest(n.Value, names, "use one of these values, or add it there")
 			}
 			out = append(out, d)
 		})

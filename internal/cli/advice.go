@@ -7,6 +7,7 @@ import (
 
 	"tailor/internal/diag"
 	"tailor/internal/shell"
+	"tailor/internal/source"
 	"tailor/render/engine"
 	"tailor/render/output"
 )
@@ -15,14 +16,19 @@ import (
 // the number of files that tailor did not write.
 func (s *run) printFixSteps(r *engine.Rendered, foreign int) {
 	filesByState := map[output.State][]string{}
+	var conflicted []string
 	for _, d := range r.Drifts {
-		if d.Question == "" {
+		switch {
+		case d.Question != "":
+		case !source.New(d.Path, d.Text).Conflict().IsZero() && d.State != output.SourcesChanged:
+			conflicted = append(conflicted, filepath.Join(r.Dir, d.Path))
+		default:
 			filesByState[d.State] = append(filesByState[d.State], filepath.Join(r.Dir, d.Path))
 		}
 	}
 	hasQuestions, deleted := s.printQuestions(r), filesByState[output.FileDeleted]
 	s.printStep("deleted", deleted, "to remove the variant too, run `"+s.commandForExport("absorb", deleted...)+"`")
-	if !hasQuestions && len(filesByState[output.FileEdited])+len(filesByState[output.BothChanged]) == 0 {
+	if !hasQuestions && len(conflicted)+len(filesByState[output.FileEdited])+len(filesByState[output.BothChanged]) == 0 {
 		also := ""
 		if foreign > 0 {
 			also = ", and overwrites " + diag.Count(foreign, "file") + " that tailor did not write"
@@ -30,9 +36,10 @@ func (s *run) printFixSteps(r *engine.Rendered, foreign int) {
 		s.printNote("`" + s.fixCommand(foreign > 0) + "` brings it up to date" + also)
 		return
 	}
+	s.printStep("merge conflict", conflicted, "resolve the conflict, and run this command again")
 	absorb := "`" + s.commandForExport("absorb") + "`"
-	s.printStep("edited", filesByState[output.FileEdited], absorb+" carries the edits into the sources")
-	s.printStep("edited and out of date", filesByState[output.BothChanged], absorb+" joins both changes")
+	s.printStep("edited", filesByState[output.FileEdited], "run "+absorb+" to apply the edits to the sources")
+	s.printStep("edited and out of date", filesByState[output.BothChanged], "run "+absorb+" to merge both changes")
 	outdated := slices.Concat(filesByState[output.SourcesChanged], deleted, filesByState[output.NeverExported])
 	s.printStep("out of date", outdated, "after that, run `"+s.fixCommand(false)+"`")
 }
@@ -58,7 +65,7 @@ func (s *run) printQuestions(r *engine.Rendered) bool {
 		if d.Text == nil {
 			subject = "deletion"
 		}
-		s.printStep("to decide", all, append(strings.Split(d.Question, "\n"),
+		s.printStep("needs your decision", all, append(strings.Split(d.Question, "\n"),
 			"if the "+subject+" is right, run `"+s.commandForExport("absorb", append([]string{"--force"}, all...)...)+"`",
 			"if the sources are right, run `"+forSources+"`")...)
 	}

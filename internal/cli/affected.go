@@ -17,7 +17,7 @@ func (s *run) affected(ctx context.Context) error {
 	if s.isOn("removed") {
 		if effect.OfFiles {
 			s.usageError(s.flagArg("removed").Span, "`--removed` cannot be combined with files",
-				"leave one of the two out: only cells that exist use files")
+				"remove one of the two, since removed cells use no files")
 			return nil
 		}
 		slugs = effect.Removed

@@ -24,7 +24,7 @@ func (s *run) printCheckSummary(r *engine.Rendered) {
 		return ch.Status.String()
 	}, "unchanged", "changed", "missing", "edited", "foreign", "stale")
 	if sameData > 0 {
-		fmt.Fprintf(s.err, "the same data in another layout: %s\n", diag.Count(sameData, "config"))
+		s.printNote("formatted differently, but with the same data: " + diag.Count(sameData, "config"))
 	}
 	if s.hasDifferences {
 		s.printFixSteps(r, foreign)

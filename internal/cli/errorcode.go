@@ -38,7 +38,7 @@ func (s *run) explainCode(arg render.Arg) error {
 		s.usage.Add(diag.New(render.CodeUnknownName, arg.Span, "unknown error code `"+arg.Value+"`",
 			"use the code in brackets at the start of a message, such as T0401 in `error[T0401]`"))
 	}
-	if s.checkOneOf("--format", s.flagArg("format"), []string{"text"}); !s.ok() {
+	if s.checkFormatWith("an error code", "text"); !s.ok() {
 		return nil
 	}
 	_, err := s.out.WriteString(code + ": " + sectionText(section, s.outTerminal))

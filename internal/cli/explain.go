@@ -2,7 +2,9 @@ package cli
 
 import (
 	"context"
+	"slices"
 
+	"tailor/internal/diag"
 	"tailor/render/engine"
 )
 
@@ -37,14 +39,23 @@ func (s *run) explain(ctx context.Context) error {
 func (s *run) checkExplainFlags(hasPath bool) bool {
 	for _, flag := range []string{"blame", "with-config"} {
 		if hasPath && s.isOn(flag) {
-			s.reportConflict(flag, "path")
+			s.usageError(s.flagArg(flag).Span, "`--"+flag+"` cannot be combined with a path", "remove one of the two")
 		}
 	}
 	switch {
 	case s.isOn("with-config"):
-		s.checkOneOf("--format", s.flagArg("format"), []string{"text"})
-	case hasPath || s.isOn("blame"):
-		s.checkOneOf("--format", s.flagArg("format"), []string{"text", "json"})
+		s.checkFormatWith("`--with-config`", "text")
+	case s.isOn("blame"):
+		s.checkFormatWith("`--blame`", "text", "json")
+	case hasPath:
+		s.checkFormatWith("a path", "text", "json")
 	}
 	return s.ok()
+}
+
+// checkFormatWith reports a usage error unless `--format` is one of the formats that are allowed with what.
+func (s *run) checkFormatWith(what string, allowed ...string) {
+	if format := s.flagArg("format"); !slices.Contains(allowed, format.Value) {
+		s.usageError(format.Span, "`--format "+format.Value+"` cannot be combined with "+what, "write "+diag.Either(allowed))
+	}
 }

@@ -82,31 +82,31 @@ type flagSets struct {
 func newFlagSets() *flagSets {
 	f := &flagSets{quiet: boolFlag("quiet", "print no summary", "q"), verbose: boolFlag("verbose", "list every file", "v")}
 	errorFormat := newChoiceFlag("error-format", "print problems as `FORMAT`", "", "text", "short", "json", "github")
-	errorFormat.DefaultText = `"text", in a workflow of GitHub "github"`
+	errorFormat.DefaultText = "\"text\", or \"github\" in GitHub Actions"
 	f.help = []flag{boolFlag("help", "show help", "h")}
 	f.printing = append([]flag{
 		errorFormat,
-		boolFlag("all-errors", "print each problem, also similar ones and more than 100"),
-		newChoiceFlag("color", "color problems `WHEN`", "auto", "auto", "always", "never"),
+		boolFlag("all-errors", "print every problem, without grouping similar ones or stopping at 100"),
+		newChoiceFlag("color", "`WHEN` to use colors", "auto", "auto", "always", "never"),
 	}, f.help...)
 	f.workspace = append([]flag{
-		stringFlag("manifest", "use the workspace of `PATH`, a tailor.yaml, an image.yaml or a directory"),
+		stringFlag("manifest", "use the workspace at `PATH`: a tailor.yaml, an image.yaml or a directory"),
 		boolFlag("strict", "turn warnings into errors"),
 	}, f.printing...)
 	f.selection = append([]flag{
-		repeatedFlag("select", "take only cells with `AXIS=VALUE[,...]`", "s"),
-		repeatedFlag("cell", "take only the cell `SLUG`"),
+		repeatedFlag("select", "select only the cells with `AXIS=VALUE[,...]`", "s"),
+		repeatedFlag("cell", "select only the cell `SLUG`"),
 	}, f.workspace...)
 	f.set = []flag{repeatedFlag("set", "override a param with `NAME=VALUE`")}
 	f.subset = []flag{
-		stringFlag("changed-since", "take only cells that are new or have another digest than in `REV|DIR`"),
-		stringFlag("shard", "take only one of N equal parts of the cells, given as `K/N`"),
+		stringFlag("changed-since", "select only the cells that are new or have changed since `REV|DIR`"),
+		stringFlag("shard", "split the cells into N equal shards and select the K-th, given as `K/N`"),
 	}
 	f.output = []flag{
-		stringFlag("output-dir", "write below `DIR`", "o"),
+		stringFlag("output-dir", "write the files to `DIR`", "o"),
 		boolFlag("check", "write nothing; print what differs and exit with 3 if anything does"),
 		boolFlag("dry-run", "write nothing; list what would be written and removed", "n"),
-		boolFlag("force", "overwrite files that tailor did not write, and edits"),
+		boolFlag("force", "overwrite edited files, and files that tailor did not write"),
 		boolFlag("fsync", "flush each file to the disk before it is renamed; slow"),
 		f.quiet, f.verbose,
 	}

@@ -302,10 +302,11 @@ func (g *suggester) flagHelp(i int) string {
 	case isKnown && f.habit.Kind == habit.ValuedFlag:
 		explanation = ""
 	case !isKnown && explanation == "" && strings.HasPrefix(f.habit.Ours, "--select"):
-		explanation = "`--select AXIS=VALUE` picks cells, and " + diag.SuggestOrList("", "axis",
-			slices.Compact(g.axes.AxisNames()))
+		explanation = "`--select AXIS=VALUE` selects cells, and " +
+			diag.SuggestOrList("", "axis",
+				slices.Compact(g.axes.AxisNames()))
 	case !isKnown && explanation == "":
-		explanation = "`" + g.line.title() + "` has nothing of the kind"
+		explanation = "this command has no equivalent flag"
 	}
 	return g.formatSuggestion(explanation, words)
 }

@@ -70,7 +70,7 @@ func (s *run) parseShards(format string) int {
 	switch {
 	case variable.Value == "":
 	case format != "ado":
-		s.usageError(variable.Span, "`--ado` cannot be combined with `--format "+format+"`", "leave one of the two out")
+		s.usageError(variable.Span, "`--ado` cannot be combined with `--format "+format+"`", "remove one of the two")
 	case !isName:
 		s.usageError(variable.Span, "`"+variable.Value+"` is not a valid variable name",
 			"write letters, digits and `_`, such as `--ado cells`")
@@ -79,8 +79,8 @@ func (s *run) parseShards(format string) int {
 	switch {
 	case shards.Value == "":
 	case limit == 0:
-		s.usageError(shards.Span, "`--shards` cannot be combined with `--format "+format+"`",
-			"write `--format github`, `ado` or `gitlab`, or `--shard K/N` for one of N parts")
+		s.usageError(shards.Span, "`--shards` needs a format for a CI system",
+			"add `--format github`, `ado` or `gitlab`; to select one of N shards, use `--shard K/N`")
 	case err != nil || n == 0:
 		s.usageError(shards.Span, "`--shards` cannot be `"+shards.Value+"`", "write a number, such as `--shards 8`")
 	case format == "ado":

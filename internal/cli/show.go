@@ -54,7 +54,7 @@ func (s *run) printDetails(d *engine.ImageDetails) {
 	}
 	s.printText(t.String())
 	if len(d.Fragments) > 0 {
-		fmt.Fprint(s.out, "\nfragments, in the order of the merge:\n")
+		fmt.Fprint(s.out, "\nfragments, in merge order:\n")
 	}
 	t = nil
 	for i, f := range d.Fragments {

@@ -9,8 +9,8 @@ import (
 
 func (s *run) validate(ctx context.Context) error {
 	if len(s.line.values("with")) > 1 { // otherwise only the last one would run
-		s.usageError(s.flagArg("with").Span, "`--with` takes one command",
-			"run `tailor validate` once for each, or write `--with \"sh -c '... && ...' sh {}\"`")
+		s.usageError(s.flagArg("with").Span, "`--with` can only be given once",
+			"validate once for each command, or write `--with \"sh -c '... && ...' sh {}\"`")
 	}
 	images, ok := callEngine(ctx, s, engine.Validate, engine.ValidateOptions{With: s.flagArg("with")})
 	if ok && !s.isOn("quiet") {

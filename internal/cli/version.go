@@ -30,7 +30,7 @@ func versionFromBuild(version string, info *debug.BuildInfo) (full, commit strin
 	commit = settings["vcs.revision"]
 	short := commit[:min(len(commit), 12)]
 	if settings["vcs.modified"] == "true" {
-		commit += ", with changes"
+		commit += ", with uncommitted changes"
 	}
 	tag, isTag := strings.CutPrefix(info.Main.Version, "v")
 	tag, _, _ = strings.Cut(tag, "+")

@@ -28,7 +28,7 @@ func (s *run) watch(ctx context.Context) {
 		case isRerun:
 			line = describeRound(round, failed)
 		default:
-			line = "watching `" + diag.Clean(relpath.FromCwd(round.Root)) + "`, until Ctrl-C\n"
+			line = "watching `" + diag.Clean(relpath.FromCwd(round.Root)) + "`; press Ctrl-C to stop\n"
 		}
 		if line != "" || problems.String() != lastProblems {
 			fmt.Fprint(s.err, problems.String()+s.err.Fit(line))

@@ -73,7 +73,7 @@ func (b *builtinBuilder) defineMap(t *ic.Type) *yamltree.Node {
 func (b *builtinBuilder) defineText(t *ic.Type) *yamltree.Node {
 	if t.Values == nil && t.Syntax == nil {
 		// No type: a number or a boolean is a text too. Editors would not offer a key with an empty schema.
-		return newMap(yamledit.Entry("description", newString("A text.")))
+		return newMap(yamledit.Entry("description", newString("A string.")))
 	}
 	var choices, values []*yamltree.Node
 	for _, v := range t.Values {

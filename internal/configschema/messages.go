@@ -61,7 +61,7 @@ func (f *schemaFiles) violation(bad failure, n *yamltree.Node) Violation {
 	v, part := Violation{Code: CodeViolation, Path: bad.path}, f.subschemaAt(bad.schemaURL)
 	switch k := bad.kind.(type) {
 	case *kind.AdditionalProperties:
-		v.AtKey, v.text, v.Help = true, "is not allowed: the schema knows no such key", "remove it"
+		v.AtKey, v.text, v.Help = true, "is not allowed: the schema has no such key", "remove it"
 		if known := part.Get("properties").Keys(); len(known) > 0 {
 			v.Help = diag.SuggestOrList(bad.path[len(bad.path)-1].Key, "key", known)
 		}
@@ -80,7 +80,7 @@ func (f *schemaFiles) violation(bad failure, n *yamltree.Node) Violation {
 	case *kind.Format:
 		v.text = "must have the format `" + k.Want + "`: " + k.Err.Error()
 	case *kind.RefCycle:
-		v.Code, v.text, v.Rule = CodeReference, "cannot be checked: a `$ref` leads back to itself", keywordSpan(part, "$ref")
+		v.Code, v.text, v.Rule = CodeReference, "cannot be checked: a `$ref` refers to itself", keywordSpan(part, "$ref")
 		v.Help = "remove that `$ref`, or move it below `properties` or `items`"
 	default:
 		if v.text = limitMessage(bad, n); v.text == "" {
@@ -94,11 +94,11 @@ func (f *schemaFiles) violation(bad failure, n *yamltree.Node) Violation {
 // subschema part, where the user can look up the rule.
 func genericMessage(bad failure, part *yamltree.Node) (string, source.Span) {
 	keyword := append(bad.kind.KeywordPath(), "not")[0] // the library does not name `not`
-	message := "breaks `" + keyword + "` of the schema"
+	message := "violates `" + keyword + "` of the schema"
 	if len(bad.choices) > 0 {
-		message = "fits none of the alternatives of `" + keyword + "`"
+		message = "matches none of the alternatives of `" + keyword + "`"
 	} else if keyword == "oneOf" {
-		message = "fits more than one of the alternatives of `oneOf`"
+		message = "matches more than one of the alternatives of `oneOf`"
 	}
 	return message, keywordSpan(part, keyword)
 }
@@ -173,13 +173,13 @@ func enumMessage(allowed []any, n *yamltree.Node) (message, help string) {
 	const most = 12
 	names := make([]string, len(allowed))
 	for i, v := range allowed {
-		if s, ok := v.(string); ok && s != n.Value { // if they are equal, only the quotes are missing
+		if s, ok := v.(string); ok && !json.Valid([]byte(s)) && s != n.Value { // `"1"` and `"true"` need their quotes
 			names[i] = s
 		} else if encoded, err := json.Marshal(v); err == nil {
 			names[i] = string(encoded)
 		}
 	}
-	choices := cmp.Or(diag.Either(names), "left out")
+	choices := cmp.Or(diag.Either(names), "omitted")
 	if len(names) > most {
 		choices = "one of " + diag.ListAtMost(names, most)
 	}

@@ -65,7 +65,7 @@ properties: {packages: {$ref: '#/$defs/Packages'}, mountPoint: {$ref: '#/$defs/M
 $defs:
   Packages: {properties: {update: true}, additionalProperties: false}
   MountPoint: {type: object, properties: {path: true}}`
-	unknown = " is not allowed: the schema knows no such key; "
+	unknown = " is not allowed: the schema has no such key; "
 	notNull = "it must be null, not the number `1`"
 )
 
@@ -88,15 +88,15 @@ func TestCheck(t *testing.T) {
 		{"enum", "enum: [home, pro]", "hme", "it must be `home` or `pro`, not `hme`; did you mean `home`?"},
 		{"other types", "enum: [null, [a], '1']", "1", "it must be `null`, `[\"a\"]` or `\"1\"`, not `1`"},
 		{"unique", "uniqueItems: true", "[a, a]", "it has `a` twice"},
-		{"not", "not: {}", "1", "it breaks `not` of the schema"},
+		{"not", "not: {}", "1", "it violates `not` of the schema"},
 		{"names", "additionalProperties: {propertyNames: {maxLength: 1}}", "{a: {xy: 1}, b: {}, c: {}}",
 			"`a.xy` is not allowed; remove or rename it"},
 		{"meant by type", "oneOf: [{type: string}, {type: integer, minimum: 2}]", "1", "it must be at least 2, not `1`"},
 		{"meant by key", "anyOf: [{properties: {k: {const: a}}}, {required: [x]}]", "k: b", "`x` is missing; add it"},
 		{"no type", "anyOf: [{type: string}, {type: integer}]", "[]", "it must be a string or an integer, not a list"},
-		{"none meant", "anyOf: [{required: [a]}, {required: [b]}]", "{}", "it fits none of the alternatives of `anyOf`; " +
+		{"none meant", "anyOf: [{required: [a]}, {required: [b]}]", "{}", "it matches none of the alternatives of `anyOf`; " +
 			"for one of them, `a` is missing; for one of them, `b` is missing"},
-		{"two fit", "oneOf: [true, true]", "1", "it fits more than one of the alternatives of `oneOf`"},
+		{"two fit", "oneOf: [true, true]", "1", "it matches more than one of the alternatives of `oneOf`"},
 		{"no echo", "{allOf: [{properties: {a: {const: 1}}}], unevaluatedProperties: false}", "a: 22",
 			"`a` must be `1`, not `22`"},
 		{"draft 4", draft4 + "minimum: 3\nexclusiveMinimum: true", "3", "it must be more than 3, not `3`"},
@@ -116,12 +116,12 @@ func TestCheck(t *testing.T) {
 		{"parts with addresses", "{$id: 'https://example.com/s', $ref: /p, $defs: {x: {$id: /p, type: 'null'}}}",
 			"1", notNull},
 		{"data is no reference", "{default: {$ref: a}, properties: {$ref: true}}", "1", ""},
-		{"loop", "$ref: '#'", "1", "it cannot be checked: a `$ref` leads back to itself; " +
+		{"loop", "$ref: '#'", "1", "it cannot be checked: a `$ref` refers to itself; " +
 			"remove that `$ref`, or move it below `properties` or `items`"},
 		{"endless", "{$id: d/s, $ref: s.yaml}", "1", "T0221 at s.yaml: the schema refers to more than 1000 files"},
 		{"missing", "$ref: a", "1", "T0223 at a: no such file"},
-		{"nowhere", "$ref: '#/x'", "1", "T0221 at '#/x': `$ref` leads nowhere: `s.yaml` has no `#/x`"},
-		{"address", "$ref: urn:a", "1", "T0221 at urn:a: `$ref` leads to `urn:a`, which is not a file of the workspace"},
+		{"nowhere", "$ref: '#/x'", "1", "T0221 at '#/x': `$ref` cannot be resolved: `s.yaml` has no `#/x`"},
+		{"address", "$ref: urn:a", "1", "T0221 at urn:a: `$ref` points to `urn:a`, which is not a file in the workspace"},
 		{"empty", "", "1", "T0224 at s.yaml: the schema `s.yaml` is empty"},
 		{"draft", "$schema: mine", "1", "T0224 at mine: unknown draft `mine`"},
 		{"invalid", "minItems: -1", "1",

@@ -49,7 +49,7 @@ func typeHelp(want []string, n, part *yamltree.Node) string {
 	case len(keys) > 0:
 		return "write a map with " + diag.Either(keys)
 	case n.Kind == yamltree.Map && slices.Contains(want, "string"):
-		return "put quotes around a text that has `: ` in it"
+		return "put quotes around a string that contains `: `"
 	}
 	return ""
 }
@@ -65,6 +65,8 @@ func scalarHelp(want []string, n *yamltree.Node) string {
 	switch {
 	case wants("string"):
 		return "put quotes around it: `\"" + written + "\"`"
+	case template.Is(n.Span.Text()) && (wants("boolean") || wants("integer") || wants("number")):
+		return "only a `${param}` that stands alone, without quotes, keeps the type of its param; axis values are strings"
 	case wants("boolean") && is("true yes y on"):
 		return "write `true`"
 	case wants("boolean") && is("false no n off"):

@@ -81,7 +81,7 @@ func groupByCause(all []entry) (out []entry) {
 func groupNote(group []*entry) string {
 	const maxListed = 10
 	lines := append(make([]string, 0, 1+maxListed),
-		formatThousands(len(group)-1)+" more like this; `--all-errors` prints each")
+		formatThousands(len(group)-1)+" more like this; `--all-errors` prints them all")
 	for _, d := range group[1:min(len(group), 1+maxListed)] {
 		line := d.Place(d.Primary().Span)
 		if d.Message != group[0].Message {

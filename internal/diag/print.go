@@ -90,6 +90,9 @@ func Print(w io.Writer, parts ...Part) error {
 	if more := len(all) - shown; more > 0 {
 		printed = append(printed, "and "+formatThousands(more)+" more; `--all-errors` prints them\n")
 	}
+	if first.Format == Short { // a line has no labels, which may be all that two diagnostics differ in
+		printed = slices.Compact(printed)
+	}
 	text := strings.Join(printed, "")
 	switch first.Format {
 	case JSON:

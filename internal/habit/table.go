@@ -6,8 +6,8 @@ import "slices"
 func Table() []Habit { return slices.Concat(commands, flags, keys) }
 
 const (
-	leftToGit = "tailor has nothing of the kind: its files are in your repository, so use git"
-	noDeploy  = "tailor has nothing of the kind: it builds images, and neither ships nor runs them"
+	leftToGit = "tailor has no equivalent; its files are in your repository, so use git"
+	noDeploy  = "tailor has no equivalent; it builds images, but does not publish or run them"
 	anyway    = "tailor needs no flag for that"
 )
 
@@ -17,7 +17,7 @@ var commands = []Habit{
 	{Command, "why trace origin which sources", "explain CELL PATH", ""},
 	{Command, "template print cat view preview dump eval kustomize config values", "render --stdout CELLS", ""},
 	{Command, "restore checkout revert reset discard undo", "WRITE --force CONFIG|WRITE --check",
-		"git restores sources; a config that you name is written anew from them"},
+		"use git to restore sources; tailor can regenerate a config from them"},
 	{Command, "lint check test verify vet doctor fsck", "validate CELLS", ""},
 	{Command, "generate gen compile all make", "render CELLS", ""},
 	{Command, "apply sync update upgrade replace", "WRITE CELLS", ""},
@@ -29,7 +29,8 @@ var commands = []Habit{
 	{Command, "cells variants targets axes", "matrix CELLS", ""},
 	{Command, "describe inspect info tree fragments", "show CELL", ""},
 	{Command, "graph deps dependency dep", "explain --format mermaid CELL", ""},
-	{Command, "grep search find", "explain --blame CELL", "search what this prints: each line has its place"},
+	{Command, "grep search find", "explain --blame CELL",
+		"to find where a value is set, search the output of this command"},
 	{Command, "new create scaffold", "add NAMES|add image NAMES|init NAMES|add --help", ""},
 	{Command, "rm delete del", "remove NAMES|remove --help", ""},
 	{Command, "mv move", "rename NAMES|rename --help", ""},
@@ -39,11 +40,11 @@ var commands = []Habit{
 		"tailor has no such command: edit the file that a value comes from, or edit an exported config and absorb it"},
 	{Command, "clean prune gc distclean uninstall", "render",
 		"tailor has no such command: each render removes stale files, and you can delete the output directory"},
-	{Command, "fmt format fix cfg", "", "tailor has no formatter: any one for YAML will do"},
+	{Command, "fmt format fix cfg", "", "tailor has no formatter; you can use any YAML formatter"},
 	{Command, "log history commit stash branch switch merge rebase tag clone fetch pull bisect cherry-pick rollback " +
 		"remote reflog worktree submodule", "", leftToGit},
 	{Command, "push publish deploy package release login repo registry exec logs rollout scale up down", "", noDeploy},
-	{Command, "plugin env context", "", "tailor has nothing of the kind: all settings are in tailor.yaml"},
+	{Command, "plugin env context", "", "tailor has no equivalent; all settings are in tailor.yaml"},
 }
 
 var flags = []Habit{
@@ -52,17 +53,17 @@ var flags = []Habit{
 	{ValuedFlag, "--set-string --set-json --var -var --param --build-arg --env -e -D -p",
 		"--select VALUE|--set VALUE", ""},
 	{ValuedFlag, "--values --var-file --env-file --set-file", "",
-		"tailor reads no file of values: declare them under `params:`, and override one with `--set NAME=VALUE`"},
+		"tailor does not read values files: declare values under `params:`, and override one with `--set NAME=VALUE`"},
 	{ValuedFlag, "-f -k -c --file --filename --kustomize --config --makefile --workspace --dir --chdir --cwd --root",
-		"--manifest VALUE", "tailor reads no other files than those of the workspace: values go under `params:`"},
+		"--manifest VALUE", "tailor only reads the files of the workspace; put values under `params:`"},
 	{ValuedFlag, "-o -d --output --out --out-dir --outdir --dest --destination",
 		"--format VALUE|--output-dir VALUE", ""},
 	{ValuedFlag, "-t --target --image --slug --name --show-only", "VALUE", ""},
 	{ValuedFlag, "--since --base --against --rev", "--changed-since VALUE|--from VALUE", ""},
 	{ValuedFlag, "--exclude --skip", "", "select with `!=`, as in `--select 'arch!=arm64'`"},
-	{ValuedFlag, "-j --jobs --parallel", "", "tailor uses all processors, or as many as GOMAXPROCS says"},
+	{ValuedFlag, "-j --jobs --parallel", "", "tailor uses all processors, unless you limit them with GOMAXPROCS"},
 	{ValuedFlag, "--build-dir --build-dir-base", "",
-		"the flags of Image Customizer stand after `--`, as in `-- --build-dir '/scratch/${slug}'`"},
+		"put the flags of Image Customizer after `--`, as in `-- --build-dir '/scratch/${slug}'`"},
 	{ValuedFlag, "--namespace --context --kubeconfig --builder --tag", "", noDeploy},
 	{Flag, "-f --overwrite --hard", "--force", ""},
 	{Flag, "--json --porcelain", "--format json|--error-format json", ""},
@@ -70,7 +71,7 @@ var flags = []Habit{
 	{Flag, "--just-print --recon --noop --preview", "--dry-run", ""},
 	{Flag, "--question --diff --verify --exit-code --check", "--check|--exit-code", ""},
 	{Flag, "--name-only --name-status --summary --shortstat --numstat", "--stat",
-		"`tailor affected` lists the cells alone"},
+		"`tailor affected` lists only the names of the cells"},
 	{Flag, "--cached --staged", "", "tailor does not read git's index: it compares commits and the working tree"},
 	{Flag, "--silent", "--quiet", ""},
 	{Flag, "--debug --trace", "--verbose", ""},
@@ -79,13 +80,13 @@ var flags = []Habit{
 	{Flag, "--list --list-targets", "", "`tailor slugs` lists the cells"},
 	{Flag, "-a -A -r -R -k -j -y -B --all --all-namespaces --recursive --keep-going --parallel --yes --prune --clean " +
 		"--always-make --no-cache --atomic --wait", "", anyway},
-	{Flag, "--fix", "", "tailor corrects nothing by itself: each message says what to write"},
+	{Flag, "--fix", "", "tailor does not fix problems automatically; each message says what to change"},
 	{Flag, "--push --load --pull", "", noDeploy},
 }
 
 var keys = []Habit{
 	{Key, "exclude excludes except ignore", "selectors: { exclude: [{ edition: home }] }",
-		"write %s in image.yaml to leave cells out"},
+		"write %s in image.yaml to exclude cells"},
 	{Key, "only filter selector", "selectors: { include: [{ edition: pro }] }",
 		"write %s in image.yaml to keep only some cells"},
 	{Key,
@@ -101,7 +102,7 @@ var keys = []Habit{
 	{Key, "patches patch patchesStrategicMerge patchesJson6902 overlays overrides override fragments transformers", "",
 		"tailor finds fragments by their paths: write the change below `config:` in a file such as `by-edition/pro.yaml`"},
 	{Key, "priority order weight", "",
-		"the order of the axes orders the fragments; `$default` and `$force` rank one value"},
+		"fragments are merged in the order of the axes; `$default` and `$force` set the priority of a single value"},
 	{Key, "axes variants dimensions strategy targets target profiles", "matrix: { edition: [home, pro] }",
 		"write %s in image.yaml"},
 	{Key, "arch architecture architectures platform platforms", "matrix: { arch: [amd64, arm64] }",
@@ -110,10 +111,10 @@ var keys = []Habit{
 	{Key, "namePrefix nameSuffix nameOverride fullnameOverride tags", "fileName: hub-${edition}",
 		"write %s in image.yaml to name the configs"},
 	{Key, "configMapGenerator secretGenerator", "config: { content: { $text: motd.txt } }",
-		"write %s to take a text from a file"},
-	{Key, "enabled disabled", "skip: true", "write %s to leave it out unless it is named"},
-	{Key, "spec template", "config: {}", "the config stands below `config:`"},
+		"write %s to read a string from a file"},
+	{Key, "enabled disabled", "skip: true", "write %s to skip it unless it is selected by name"},
+	{Key, "spec template", "config: {}", "put the config under `config:`"},
 	{Key, "apiVersion kind version appVersion description metadata labels commonLabels annotations commonAnnotations " +
 		"namespace maintainers group context dockerfile", "",
-		"tailor has nothing of the kind: remove it, or make it a comment"},
+		"tailor has no equivalent; remove it, or make it a comment"},
 }

@@ -58,7 +58,7 @@ func (c *Checker) wrongKey(e yamltree.Entry, n *yamltree.Node, t *ic.Type) {
 // known one.
 func (c *Checker) keyHelp(e yamltree.Entry, t *ic.Type) string {
 	if last := len(c.path) - 1; last > 0 && c.path[last-1].Key == e.Key.Name {
-		return "remove this `" + e.Key.Name + ":` and keep what is below it: the key is there twice"
+		return "the key is nested inside itself, so remove this `" + e.Key.Name + ":` and unindent what is below it"
 	}
 	g := c.guessKey(e.Key, t)
 	meant := slices.Clip(g.typo)

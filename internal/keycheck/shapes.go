@@ -37,12 +37,12 @@ func isYAML11Bool(text string) bool {
 // wrongShape reports a value that does not have the shape of its type. key is nil for an item.
 func (c *Checker) wrongShape(n *yamltree.Node, key *yamltree.Key, t *ic.Type) {
 	want := [...]string{
-		ic.Text: "a text", ic.Integer: "a number", ic.Boolean: "a boolean", ic.List: "a list", ic.Map: "a map",
+		ic.Text: "a string", ic.Integer: "a number", ic.Boolean: "a boolean", ic.List: "a list", ic.Map: "a map",
 	}[t.Shape]
 	if t.OrText {
-		want += " or a text"
+		want += " or a string"
 	}
-	got := "a text"
+	got := "a string"
 	switch {
 	case n.Kind != yamltree.Scalar:
 		got = "a " + n.Kind.String()
@@ -66,16 +66,20 @@ func shapeHelp(n *yamltree.Node, key *yamltree.Key, t *ic.Type) string {
 		return "write the item without the list around it: remove the `- ` or the brackets"
 	case t.Shape == ic.Map:
 		return mapHelp(n, key, t)
-	case t.Shape == ic.Boolean:
+	case t.Shape == ic.Boolean && template.Is(n.Span.Text()):
+		return "only a `${param}` that stands alone, without quotes, gives a boolean, and only if the param is one"
+	case t.Shape == ic.Boolean && n.Kind == yamltree.Scalar && n.Style != yamltree.Plain:
 		return "write `true` or `false`, without quotes"
+	case t.Shape == ic.Boolean:
+		return "write `true` or `false`"
 	case t.Shape == ic.Integer:
 		return numberHelp(n)
 	case t.Values != nil || t.Syntax != nil:
 		return "write " + allowedValues(t)
 	case n.Kind == yamltree.Map && key == nil:
-		return "write the item as one text, without a key; put quotes around a text that has `: ` in it"
+		return "write the item as a string, without a key; put quotes around a string that contains `: `"
 	}
-	return "write one text"
+	return "write a single string"
 }
 
 // listHelp returns the help for n, the value of key, which should be a list of the type t.
@@ -110,6 +114,8 @@ func mapHelp(n *yamltree.Node, key *yamltree.Key, t *ic.Type) string {
 		return "write a map; its keys are " + diag.List(t.KeyNames())
 	case !canShowInHelp(n):
 		return "put the " + n.Kind.String() + " below the key " + diag.Either(candidates)
+	case key == nil && candidates[0] == "path" && t.Get("content") != nil && strings.Contains(n.Value, " "): // a command
+		return "write `{ content: " + flowText(n) + " }` as the item"
 	case key == nil:
 		return "write `{ " + candidates[0] + ": " + flowText(n) + " }` as the item"
 	}
@@ -122,14 +128,16 @@ func numberHelp(n *yamltree.Node) string {
 	case err != nil:
 		return "write a whole number"
 	case template.Is(n.Span.Text()):
-		return "only a `${param}` that stands alone, without quotes, gives a number, and only if the param is one"
+		return "`${param}` is a number only if the param is one, and if it is the whole value and has no quotes"
 	}
 	return "write it without quotes"
 }
 
-// canShowInHelp reports whether a help can repeat the text of n: n is a scalar on one line of a YAML file.
+// canShowInHelp reports whether a help can repeat the text of n: n is a scalar on one line of a YAML file, and not a
+// `${param}` that has become a number or a boolean, which would be a string in the quotes that it needs there.
 func canShowInHelp(n *yamltree.Node) bool {
-	return n.Kind == yamltree.Scalar && n.Style != yamltree.Whole && !strings.Contains(n.Span.Text(), "\n")
+	return n.Kind == yamltree.Scalar && n.Style != yamltree.Whole && !strings.Contains(n.Span.Text(), "\n") &&
+		(n.Type == yamltree.String || !template.Is(n.Span.Text()))
 }
 
 // flowText returns the source text of the scalar n, with its `${...}`, quoted if that is needed inside `[ ]` or `{ }`.

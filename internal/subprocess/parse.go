@@ -86,7 +86,7 @@ func unescape(text string, inQuotes bool) string {
 func parseErrorAt(text string, at int) *ParseError {
 	at = min(at, len(text)-1)
 	if quote := text[at : at+1]; quote == `"` || quote == `'` {
-		return &ParseError{at, at + 1, "the quote `" + quote + "` is not closed", "close it, or write a `\\` before it"}
+		return &ParseError{at, at + 1, "the quote `" + quote + "` is not closed", "close it, or escape it with `\\`"}
 	}
 	return &ParseError{
 		at, at + 1, "this needs a shell, but the command runs without one",

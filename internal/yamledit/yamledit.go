@@ -23,7 +23,7 @@ import (
 )
 
 // ErrUnsupportedForm reports that a file uses YAML syntax that [Document.Rewrite] cannot edit.
-var ErrUnsupportedForm = errors.New("it has a form that tailor does not edit")
+var ErrUnsupportedForm = errors.New("it uses YAML syntax that tailor cannot edit")
 
 // Document is a YAML file. It never changes.
 type Document struct {

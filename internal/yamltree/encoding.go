@@ -16,14 +16,14 @@ func checkText(f *source.File) *diag.Diagnostic {
 	switch {
 	case len(f.Text) > MaxFile:
 		d = diag.New(CodeFileSize, f.Whole(), fmt.Sprintf("the file is larger than %d KiB", MaxFile>>10),
-			"split it into files that `$include` puts together")
+			"split it into several files, and combine them with `$include`")
 	case detectWideEncoding(f.Text) != "":
 		d = diag.New(CodeEncoding, f.Whole(), "the file is "+detectWideEncoding(f.Text)+", not UTF-8",
 			"save it as UTF-8; in Windows PowerShell, write `| Out-File -Encoding utf8` instead of `>`")
 	case !utf8.ValidString(f.Text):
 		at = strings.IndexRune(f.Text, utf8.RuneError)
 		d = diag.New(CodeEncoding, f.Span(at, at+1), "the file is not UTF-8",
-			"save it as UTF-8: this byte is not part of a character")
+			"save it as UTF-8; this byte is not valid in that encoding")
 	case at >= 0 && f.Text[at] == '\r' && !strings.Contains(f.Text, "\n"):
 		d = diag.New(CodeCharacter, f.Span(at, at+1), "the lines end with CR alone", "save the file with LF or CRLF")
 	case at >= 0:

@@ -52,7 +52,7 @@ func Parse(f *source.File) (*Node, []diag.Diagnostic) {
 func Text(f *source.File) (*Node, []diag.Diagnostic) {
 	if d := checkText(f); d != nil && d.Code != CodeCharacter {
 		if d.Code == CodeFileSize {
-			d.Help = "name the file in the config instead, so that Image Customizer copies it"
+			d.Help = "refer to the file by its path instead, so that Image Customizer copies it"
 		}
 		return nil, []diag.Diagnostic{*d}
 	}

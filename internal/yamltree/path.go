@@ -209,7 +209,8 @@ func (e *PathError) Error() string { return e.Message }
 func ParsePath(text string) (Path, error) {
 	path, err := ParsePattern(text)
 	if i := slices.IndexFunc(path, func(s Step) bool { return s.Wild != One }); err == nil && i >= 0 {
-		return nil, &PathError{0, len(text), "this path matches several values", "name one, with `[0]` for the first item"}
+		return nil, &PathError{0, len(text), "this path matches several values",
+			"name a single value, such as `[0]` for the first item"}
 	}
 	return path, err
 }
@@ -271,7 +272,7 @@ func readKey(text string, first bool) (Step, int, *PathError) {
 		return Step{Index: -1, Wild: Deep}, end, nil
 	case strings.Contains(key, "*"):
 		return Step{}, 0, &PathError{dot, end, "`*` matches a whole key, not a part of `" + key + "`",
-			`write * for any key, ** for any number of keys and items, or ["..."] around a key that holds a *`}
+			"write * for any key, ** for any number of keys and items, or [\"...\"] around a key that contains a *"}
 	}
 	return Step{Key: key, Index: -1}, end, nil
 }
@@ -283,7 +284,7 @@ func readBracket(text string, _ bool) (Step, int, *PathError) {
 		quoted, err := strconv.QuotedPrefix(text[1:])
 		key, _ := strconv.Unquote(quoted)
 		if err != nil || !strings.HasPrefix(text[1+len(quoted):], "]") {
-			return Step{}, 0, &PathError{0, len(text), "the quoted key does not end", `write ["key"]`}
+			return Step{}, 0, &PathError{0, len(text), "the quoted key is not closed", `write ["key"]`}
 		}
 		return Step{Key: key, Index: -1}, len(quoted) + len("[]"), nil
 	}

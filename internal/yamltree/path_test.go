@@ -93,7 +93,7 @@ func TestPatternMatches(t *testing.T) {
 func TestPathErrors(t *testing.T) {
 	t.Parallel()
 	const brackets = `write [*] for every item, [0] for the first item, or ["key"] for a key`
-	const stars = `write * for any key, ** for any number of keys and items, or ["..."] around a key that holds a *`
+	const stars = `write * for any key, ** for any number of keys and items, or ["..."] around a key that contains a *`
 	tests := []struct{ pattern, at, message, help string }{
 		{"", "", "the path is empty", "write dotted keys, as in `os.hostname`"},
 		{"a..b", ".", "a key is missing in the path", `write a key between the dots, with ["..."] around special characters`},

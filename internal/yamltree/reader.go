@@ -71,7 +71,9 @@ func (r *reader) checkTag(n *yaml.Node) {
 	}
 	at := r.wordAt(r.offset + strings.IndexByte(r.text[r.offset:], '!'))
 	d := diag.New(CodeTag, at, "the tag `"+at.Text()+"` is not supported", tagHelp(n))
-	d.Notes = []string{"Image Customizer would silently ignore it"}
+	if !strings.HasPrefix(n.Tag, "!!") { // its parser does act on the standard tags, such as `!!binary`
+		d.Notes = []string{"Image Customizer would silently ignore it"}
+	}
 	r.badTagAt[r.end] = true
 	r.faults = append(r.faults, d)
 }
@@ -84,7 +86,7 @@ func (r *reader) withinLimits(at, values, depth int) bool {
 	case r.values > MaxValues:
 		if r.values-values <= MaxValues {
 			r.fail(CodeValues, r.wordAt(at),
-				fmt.Sprintf("the file has more than %d values, counting those that aliases repeat", MaxValues),
+				fmt.Sprintf("the file has more than %d values, with its aliases expanded", MaxValues),
 				"use fewer aliases, or split the file")
 		}
 	case depth > MaxDepth:
@@ -102,8 +104,8 @@ func (r *reader) alias(n *yaml.Node, level int) *Node {
 	r.end = at.End
 	target := r.anchors[n.Alias]
 	if target == nil {
-		r.fail(CodeAliasCycle, at, "the alias `"+at.Text()+"` is inside the value that it repeats",
-			"write the value out instead of the alias")
+		r.fail(CodeAliasCycle, at, "the alias `"+at.Text()+"` is inside the value that it refers to",
+			"replace the alias with a literal value")
 	}
 	if target == nil || !r.withinLimits(at.Start, target.size, level+int(target.depth)) {
 		return NewScalar("", Null, Plain, at)
@@ -111,7 +113,7 @@ func (r *reader) alias(n *yaml.Node, level int) *Node {
 	wasWithinLimit := r.bytes <= MaxBytes
 	if r.bytes += target.bytes; r.bytes > MaxBytes {
 		if wasWithinLimit {
-			r.faults = append(r.faults, TooLong(at, "with its aliases written out "))
+			r.faults = append(r.faults, TooLong(at, "with its aliases expanded, "))
 		}
 		return NewScalar("", Null, Plain, at)
 	}
@@ -122,7 +124,7 @@ func (r *reader) alias(n *yaml.Node, level int) *Node {
 // ends with a space.
 func TooLong(at source.Span, prefix string) diag.Diagnostic {
 	return diag.New(CodeText, at, fmt.Sprintf("%sthe config would have more than %d MiB", prefix, MaxBytes>>20),
-		"write long texts into files of their own, and name the files in the config")
+		"move long texts into separate files, and refer to them by path")
 }
 
 // list converts the sequence n, which starts at the offset start. level is the nesting depth of its items.
@@ -204,7 +206,7 @@ func (r *reader) expandMergeKey(entries []Entry, explicitKeys map[string]*Key) [
 					at = e.Key.Span
 				}
 				r.fail(CodeMergeKey, at, "the value of `<<` must be a map or a list of maps, not a "+m.Kind.String(),
-					"name a map with `*anchor`, or quote the key to mean the string: `\"<<\"`")
+					"refer to a map with `*anchor`, or quote the key to make it a plain string: `\"<<\"`")
 			}
 			for _, e := range m.Entries {
 				if written := explicitKeys[e.Key.Name]; written != nil {

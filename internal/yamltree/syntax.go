@@ -32,7 +32,7 @@ func syntaxHints(errText string) []syntaxHint {
 	const noColon = "key name|non-map|find expected ':'"
 	return []syntaxHint{
 		{CodeSecondDocument, "second document", `^.(\S*)`, "a second document starts here",
-			"put it into a file of its own: tailor reads one document for each file"},
+			"move it into a separate file, because tailor reads only one document per file"},
 		{CodeUnknownAnchor, "unknown anchor", `(\*` + anchor + `)\b`,
 			"the anchor `&" + anchor + "` is not defined before this alias",
 			"define it with `&" + anchor + "` before this line, or quote the text if the `*` belongs to it"},
@@ -42,7 +42,7 @@ func syntaxHints(errText string) []syntaxHint {
 		{CodeTab, "tab char", `^.(.*)`, "YAML does not allow a tab here", "use spaces"},
 		{CodeSyntax, "incompatible", `^.(.*)`, "this version of YAML is not supported", "remove this line"},
 
-		{CodeSyntax, "escape|hexdecimal", `(\\[^0abtnvfre "'\\N_LP]\w*)`, "`%s` is not an escape that YAML knows",
+		{CodeSyntax, "escape|hexdecimal", `(\\[^0abtnvfre "'\\N_LP]\w*)`, "`%s` is not a valid escape sequence",
 			"write `\\\\` for a backslash, or put the text in single quotes"},
 		{CodeSyntax, "end character", `^.(.)`, "this `%s` is never closed", "add the closing `%s`"},
 		{CodeSyntax, "end token", `^.(\[)`, "this `[` is never closed", "add the closing `]`"},
@@ -52,26 +52,28 @@ func syntaxHints(errText string) []syntaxHint {
 		{CodeSyntax, "',' or", `^\$({[^{}]*})`, "a value with `$%s` needs quotes between `{ }` or `[ ]`",
 			"put quotes around the whole value, or write it on a line of its own without brackets"},
 		{CodeSyntax, "',' or", `^.(.*)`, "a `,` or a closing bracket is missing here",
-			"put a `,` between items, and quotes around a text that holds brackets or `: `"},
+			"put a `,` between items, and quotes around a string that contains brackets or `: `"},
 
-		{CodeSyntax, "any token|node content|mapping keys", "[:,[{\n-] *([]},?@%`].*|- .*)", "this cannot start a value",
-			"put quotes around the value if this belongs to it, else remove it"},
+		{CodeSyntax, "any token|node content|mapping keys", "[:,[{\n-] *([]},?@%`].*|- .*)",
+			"a value cannot start with this character",
+			"put quotes around the value if the character belongs to it, or else remove it"},
 		{CodeSyntax, "alphabetic", `[\s[{,]([*&](?:[\w-]*[^-\w\s:,\]}][^,\]}]*)?)(?:[\s,\]}]|$)`,
 			"a value that starts with `*` or `&` must be quoted", "put quotes around the value"},
 		{CodeSyntax, "block sequence", `(- .*)`, "a list cannot start on the line of its key",
 			"start the list on the next line, or write it in `[ ]`"},
-		{CodeSyntax, "comment or line break", `([|>].*)`, "a block text starts on the line after its `|` or `>`",
+		{CodeSyntax, "comment or line break", `([|>].*)`, "a block scalar must start on the line after its `|` or `>`",
 			"put the text on the next line, indented, or put quotes around the value"},
 
-		{CodeSyntax, "mapping value", `^(?:[^\n]|\n.*?: )(.*:(?: .*)?)$`, "a value that holds `: ` must be quoted",
+		{CodeSyntax, "mapping value", `^(?:[^\n]|\n.*?: )(.*:(?: .*)?)$`, "a value that contains `: ` must be quoted",
 			"quote the value if the `:` belongs to it, or put the inner key on a new, indented line"},
-		{CodeSyntax, noColon, `^\n(- .*)`, "a list item cannot be among keys",
-			"indent the list under the key that it belongs to; beside a directive that is `$append`"},
+		{CodeSyntax, noColon, `^\n(- .*)`, "a list item cannot be on the same level as keys",
+			"indent the list under its key; next to another directive, put it under `$append`"},
 		{CodeSyntax, noColon, `^.(-\w.*|\S+:\S.*)`, "`%s` is not `key: value`", "put a space after the `-` or the `:`"},
 		{CodeSyntax, noColon, `^.(.*)`, "`%s` is not `key: value`",
 			"put a `: ` after the key, or indent the line under the value that it continues"},
 		{CodeSyntax, "value is not allowed", `^[^\n](.+)`, "there is text after the end of the value",
-			"put quotes around the whole value, and close those above it; between them write `''` for `'`, `\\\"` for `\"`"},
+			"put quotes around the whole value, and check for an unclosed quote above; inside quotes, write `''` for `'` and " +
+				"`\\\"` for `\"`"},
 	}
 }
 
@@ -79,14 +81,15 @@ func syntaxHints(errText string) []syntaxHint {
 // what to write instead.
 func explainSyntaxError(f *source.File, parseErr error) diag.Diagnostic {
 	if at := f.Conflict(); !at.IsZero() {
-		return diag.New(CodeSyntax, at, "the file has a merge conflict that is not resolved",
-			"keep the right lines, and remove the markers `<<<<<<<`, `=======` and `>>>>>>>`")
+		return diag.New(CodeSyntax, at, "the file has an unresolved merge conflict",
+			"resolve it, and remove the markers `<<<<<<<`, `=======` and `>>>>>>>`")
 	}
 	errText := parseErr.Error()
 	start := f.Offset(firstErrorLine(f, parseErr), 1)
 	if at := findNoBreakSpace(f.Text); at >= 0 {
-		return diag.New(CodeSyntax, f.Span(at, at+len("\u00a0")), "YAML takes a no-break space (U+00A0) for a letter",
-			"replace each of them by a space")
+		return diag.New(CodeSyntax, f.Span(at, at+len("\u00a0")),
+			"this is a no-break space (U+00A0), which YAML does not treat as a space",
+			"replace each one with a normal space")
 	}
 	if at, message := goccyError(f, errText); message != "" &&
 		(at >= start || !strings.HasPrefix(message, "mapping value")) {
@@ -109,8 +112,9 @@ func explainSyntaxError(f *source.File, parseErr error) diag.Diagnostic {
 			return diag.New(m.code, at, fill.Replace(m.message), fill.Replace(m.help))
 		}
 	}
-	return diag.New(CodeSyntax, f.Span(start, start+len(line)-1), "this does not fit the lines above it",
-		"start the lines of one level in one column, and close all quotes and brackets")
+	return diag.New(CodeSyntax, f.Span(start, start+len(line)-1),
+		"this line does not match the structure of the lines above it",
+		"indent all keys of one level equally, and close all quotes and brackets")
 }
 
 // findNoBreakSpace returns the offset of the first no-break space (U+00A0) that is used as indentation or follows a `:`

@@ -56,7 +56,7 @@ func (t tracer) followBaseConfig(m mention, file *Asset) {
 		if p.root == nil && len(p.faults) > 0 && file.lfsID == "" && !t.isExport() {
 			d := p.faults[0]
 			d.Severity, d.Code = diag.Warning, render.CodeBaseConfig
-			d.Message = "cannot find the files that this base config names: " + d.Message
+			d.Message = "cannot find the files that this base config refers to: " + d.Message
 			t.problems = append(t.problems, d)
 		}
 		t.dir, t.inBase = path.Dir(file.Path), true
@@ -75,8 +75,8 @@ func (f *finder) checkRepeatedBases(in *inputs) {
 		if !seen {
 			first[base.Path] = base.namedBy
 		} else if f.copiesAssets() {
-			d := base.namedBy.warning(render.CodeBaseConfig, "the base config `"+base.namedBy.value+"` is reached twice",
-				"name it once: Image Customizer takes this for a cycle")
+			d := base.namedBy.warning(render.CodeBaseConfig, "the base config `"+base.namedBy.value+"` is included twice",
+				"list it only once, because Image Customizer treats this as a cycle")
 			d.Labels = append(d.Labels, diag.Label{Span: other.span, Text: "also here"})
 			in.problems = append(in.problems, d)
 		}

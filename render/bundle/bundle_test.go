@@ -122,15 +122,15 @@ x
 	}
 	wantMessages := []string{
 		"gizmo/image.yaml:5:9: warning[T0801]: `tree/out` is not copied: it is outside the workspace",
-		"gizmo/image.yaml:5:9: warning[T0803]: `tree/again` is not copied: the link leads back into itself",
-		"gizmo/image.yaml:5:9: warning[T0803]: `tree/gone` is not copied: the link leads nowhere",
+		"gizmo/image.yaml:5:9: warning[T0803]: `tree/again` is not copied: the link forms a loop",
+		"gizmo/image.yaml:5:9: warning[T0803]: `tree/gone` is not copied: it is a broken link",
 		"gizmo/image.yaml:6:8: warning[T0801]: `out-link` is not copied: it is outside the workspace",
 		"gizmo/image.yaml:7:11: warning[T0801]: `out-dir` is not copied: it is outside the workspace",
 		"gizmo/image.yaml:8:13: warning[T0801]: `absolute` is not copied: it is an absolute link",
 		"gizmo/image.yaml:9:10: warning[T0801]: `../../secret` is not copied: it is outside the workspace",
-		"gizmo/image.yaml:10:9: warning[T0803]: `loop` is not copied: the link leads nowhere",
-		"gizmo/image.yaml:11:9: warning[T0803]: `self` is not copied: the link leads nowhere",
-		"gizmo/image.yaml:12:9: warning[T0803]: `gone` is not copied: the link leads nowhere",
+		"gizmo/image.yaml:10:9: warning[T0803]: `loop` is not copied: it is a broken link",
+		"gizmo/image.yaml:11:9: warning[T0803]: `self` is not copied: it is a broken link",
+		"gizmo/image.yaml:12:9: warning[T0803]: `gone` is not copied: it is a broken link",
 	}
 	if diff := cmp.Diff(wantMessages, messages); diff != "" {
 		t.Error(diff)
@@ -171,7 +171,7 @@ func TestTooManyAssets(t *testing.T) {
 		link(t, dir, "../real", "gizmo/many/"+strconv.Itoa(i))
 	}
 	_, messages := collect(t, dir, bundle.Options{})
-	want := "gizmo/image.yaml:2:16: error[T0805]: the configs name more than 100000 files"
+	want := "gizmo/image.yaml:2:16: error[T0805]: the configs refer to more than 100000 files"
 	if diff := cmp.Diff([]string{want}, messages); diff != "" {
 		t.Error(diff)
 	}

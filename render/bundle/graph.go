@@ -93,7 +93,8 @@ func (g *graph) linkParents(c *Config, f *finder, plan *render.Plan) {
 		}
 		if at := slices.Index(g.stack, r.Output.Slug); at >= 0 {
 			g.reportNoParent(c, ref,
-				"`"+r.Output.Slug+"` would be made from itself: "+strings.Join(g.stack[at:], " ← ")+" ← "+r.Output.Slug,
+				"`"+r.Output.Slug+"` would be built from itself: "+strings.Join(g.stack[at:], " ← ")+" ← "+
+					r.Output.Slug,
 				"name another image, or a copy in another directory")
 			continue
 		}
@@ -158,7 +159,8 @@ func (g *graph) lookupSlug(c *Config, ref parentRef, slug string) []*render.Rend
 		return []*render.Rendering{img.bySlug[slug]}
 	case img.complete:
 		g.reportNoParent(c, ref, "the base `"+slug+"` is not a cell",
-			diag.Suggest(slug, slices.Sorted(maps.Keys(img.bySlug)), "write a whole slug; `tailor slugs` lists them"))
+			diag.Suggest(slug, slices.Sorted(maps.Keys(img.bySlug)), "write the full slug of a cell; `tailor "+
+				"slugs` lists them"))
 	default:
 		g.reportNoParent(c, ref, "the image of the base `"+slug+"` has errors",
 			"`tailor validate "+matrix.Image(slug)+"` shows them")

@@ -5,6 +5,7 @@ import (
 	"io/fs"
 	"path"
 	"slices"
+	"strings"
 
 	"github.com/bmatcuk/doublestar/v4"
 
@@ -24,10 +25,11 @@ func (f *finder) findListedAssets(img *image, items []render.Arg) {
 		var message, help string
 		switch _, err := f.b.root.Stat(name); {
 		case item.Value == "":
-			message, help = "the entry is empty", "write a path from the directory of the image, or remove it"
+			message, help = "the entry is empty", "write a path relative to the directory of the image, or remove it"
 		case path.IsAbs(item.Value) || !fs.ValidPath(name):
 			message = v + " is outside the workspace"
-			help = "write a path in the workspace, or set `render.bundleRoot` in tailor.yaml to a directory above both"
+			help = "write a relative path inside the workspace; for a file outside it, set `render.bundleRoot` in " +
+				"tailor.yaml to a directory that contains both"
 		case !doublestar.ValidatePattern(item.Value):
 			message, help = v+" is not a valid pattern", "close every `[` and `{`, or remove them"
 		case len(got.assets)+len(got.problems) > 0 || got.generated:
@@ -40,7 +42,11 @@ func (f *finder) findListedAssets(img *image, items []render.Arg) {
 			help = "remove the entry, or name another file"
 		default:
 			code, message = render.CodeNoAsset, "the asset "+v+" does not exist"
-			help = f.suggestPath(img, img.dir, item.Value, "write a path from the directory of the image, or remove the entry")
+			if strings.ContainsAny(item.Value, "*?[{") {
+				message = "the asset pattern " + v + " matches no file"
+			}
+			help = f.suggestPath(img, img.dir, item.Value,
+				"write a path relative to the directory of the image, or remove the entry")
 		}
 		f.report.Add(diag.New(code, item.Span, message, help))
 	}

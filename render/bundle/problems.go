@@ -38,7 +38,7 @@ func (p problem) message() string {
 
 // notInDigestMessage returns the message that the path shown does not affect the digest.
 func notInDigestMessage(shown, why string) string {
-	return "`" + shown + "` does not count for the digest: " + why
+	return "changes to `" + shown + "` will not trigger a rebuild, because " + why
 }
 
 // noteSkipped records a problem with a file that is neither copied nor included in the digest.
@@ -54,7 +54,7 @@ func (s *search) noteBadCopy(code diag.Code, shown, what, help string) {
 // noteOutside records that the path shown is skipped because it is outside the workspace.
 func (s *search) noteOutside(shown string) {
 	s.noteSkipped(render.CodeAssetOutside, shown, "it is outside the workspace",
-		"move it into the workspace, or set `render.bundleRoot` in tailor.yaml to a directory above both")
+		"move it into the workspace, or set `render.bundleRoot` in tailor.yaml to a directory that contains both")
 }
 
 // noteIrregular records that the path shown is skipped because it cannot be an asset, such as a device or a broken
@@ -116,7 +116,7 @@ func (t tracer) checkUsable(m mention, got *searchResult) *diag.Diagnostic {
 	switch checks := m.use.IsRead() && !t.o.AllowMissing && t.copiesAssets(); {
 	case m.use == ic.ScriptFile && !filepath.IsLocal(m.value) && (checks || t.o.ForBuild):
 		d = m.warning(CodeScriptOutside, "the script `"+m.value+"` is outside "+t.describeDir(),
-			"move it there, or put a link to it there: Image Customizer refuses other scripts")
+			"move it there or put a link to it there, because Image Customizer refuses scripts from elsewhere")
 	case !checks:
 		return nil
 	case got.missing:
@@ -142,11 +142,11 @@ func (f *searchResult) isIrregular() bool {
 func (t tracer) missingFileWarning(m mention, got *searchResult) diag.Diagnostic {
 	message := "`" + m.value + "` does not exist"
 	if len(got.problems) > 0 {
-		return m.warning(CodeNoFile, message+": the link leads nowhere", got.problems[0].help)
+		return m.warning(CodeNoFile, message+": it is a broken link", got.problems[0].help)
 	}
 	return m.warning(CodeNoFile, message, t.suggestPath(t.img, t.dir, m.value,
-		"paths start at "+t.describeDir()+"; when a later step makes the file, list it in `generated:`; "+
-			"`--assets none` renders without looking for files"))
+		"paths are relative to "+t.describeDir()+"; if a later step creates the file, list it in `generated:`; to "+
+			"skip this check, render with `--assets none`"))
 }
 
 // describeDir describes, for a message, the directory that paths are relative to.

@@ -110,9 +110,13 @@ func (f *finder) find(img *image, r request, by diag.Label) *searchResult {
 	s.run(r, name)
 	s.sort()
 	s.missing = s.missing && !s.generated
-	if s.missing && !r.kind.isCopied() && len(s.problems) == 0 && !f.o.AllowMissing {
-		s.noteSkipped(render.CodeUncounted, r.value, "it does not exist", "paths start at the directory of the image; "+
-			"when a later step makes it, list it in `generated:` and in `extraDependencies`")
+	switch {
+	case !s.missing || r.kind.isCopied() || len(s.problems) > 0 || f.o.AllowMissing:
+	case strings.Contains(r.value, "://"):
+		s.noteSkipped(render.CodeUncounted, r.value, "it is a URL", "put the URL into a `.repo` file, and list that file")
+	default:
+		s.noteSkipped(render.CodeUncounted, r.value, "it does not exist", "paths are relative to the directory of the "+
+			"image; if a later step creates it, list it in `generated:` and in `extraDependencies`")
 	}
 	if f.o.ForBuild && r.kind != inInputImage {
 		s.noteUntracked(r, name)
@@ -131,7 +135,7 @@ func (s *search) run(r request, name string) {
 			s.b.Unlisted = append(s.b.Unlisted, PathStart{strings.TrimSuffix(inside, "."), s.img.def, s.namedAt})
 		}
 		s.noteSkipped(render.CodeUncounted, r.value, "the path is absolute",
-			"move it into the workspace and write a relative path, or build again yourself when it changes")
+			"move it into the workspace and write a relative path, or rebuild manually when it changes")
 	case r.kind == inRPMSources && s.img.isWithin(name) && fs.ValidPath(name):
 		s.visitMatches(name, ic.RPMPattern)
 	case s.img.isWithin(name):

@@ -51,15 +51,15 @@ func (s *search) visitOutsideRoot(name, shown string) {
 func (s *search) visitImageAncestor(name, shown string) {
 	if s.kind.isDeclared() && s.kind != inAssets {
 		s.b.Unlisted = append(s.b.Unlisted, PathStart{name + "/", s.img.def, s.namedAt})
-		s.noteSkipped(render.CodeWholeDirectory, shown, "it holds the definition of the image",
-			"move what the image needs into a directory of its own, and name that")
+		s.noteSkipped(render.CodeWholeDirectory, shown, "it contains the definition of the image",
+			"move the files that the image needs into a separate directory, and use that one")
 	}
 }
 
 // visitOutput handles a file or directory that tailor writes, which is never an asset. info is nil if it does not
 // exist.
 func (s *search) visitOutput(shown string, info fs.FileInfo) {
-	const why, help = "it is in a directory that tailor writes", "move it out of the output directory"
+	const why, help = "it is in an output directory of tailor", "move it out of the output directory"
 	switch {
 	case info == nil || len(s.dirStack) > 0 || s.kind.isFromScript():
 	case info.Mode().IsRegular() && !s.generated:
@@ -100,8 +100,9 @@ func (s *search) visit(name, shown string) {
 	case s.neededCount > maxAssets:
 		s.overLimit = true
 		s.report.Add(diag.Diagnostic{
-			Code: render.CodeTooManyAssets, Message: fmt.Sprintf("the configs name more than %d files", maxAssets),
-			Labels: []diag.Label{s.namedAt}, Help: "name what the image needs, not the directory around it",
+			Code: render.CodeTooManyAssets, Message: fmt.Sprintf("the configs refer to more than %d files", maxAssets),
+			Labels: []diag.Label{s.namedAt}, Help: "refer to the files that the image needs, not to a large directory that " +
+				"contains them",
 		})
 	case !utf8.ValidString(name):
 		s.noteIrregular(shown, "its name is not UTF-8", "rename it")
@@ -126,7 +127,7 @@ func (s *search) handleStatError(name, shown string, err error) {
 	case !isMissing(err):
 		s.reportUnreadable(name, err, s.namedAt, s.kind != inRPMSources && !s.kind.isFromScript())
 	case linkErr == nil && !s.img.isGenerated(name):
-		s.noteIrregular(shown, "the link leads nowhere", "repair the link, or remove it")
+		s.noteIrregular(shown, "it is a broken link", "repair the link, or remove it")
 	default:
 		s.dependOnParentDir(name)
 	}
@@ -141,14 +142,15 @@ func (s *search) visitDir(name, shown string, info fs.FileInfo) {
 		s.visitImageAncestor(name, shown)
 		return
 	case slices.ContainsFunc(s.dirStack, same):
-		s.noteIrregular(shown, "the link leads back into itself", "remove the link")
+		s.noteIrregular(shown, "the link forms a loop", "remove the link")
 		return
 	case len(s.dirStack) == 0:
 		s.named = append(s.named, name+"/")
 	}
 	if s.kind == inFileField && s.imageDirs[name] {
-		s.noteBadCopy(render.CodeWholeDirectory, shown, "is the directory of an image, so its copy gets rendered configs too",
-			"move what the image needs into a directory of its own, and name that")
+		s.noteBadCopy(render.CodeWholeDirectory, shown,
+			"is the directory of an image, so its copy will also contain rendered configs",
+			"move the files that the image needs into a separate directory, and use that one")
 	}
 	entries, err := cachingFS{s.finder}.ReadDir(name)
 	if v := s.w.View(); len(entries) == 0 && revision.IsSubmodule(v, view.WithoutLinks(v, filepath.Join(s.b.Dir, name))) {
@@ -183,8 +185,9 @@ func (s *search) visitFile(name, shown string, info fs.FileInfo) {
 		s.noteLFSPointer(shown)
 	}
 	if a.digestBits&setID != a.Mode&setID && s.kind.isCopied() {
-		s.noteBadCopy(render.CodeSetID, shown, "is copied without its set-id bits: the copy has another owner or group",
-			"run tailor as the owner of the file; or write `permissions`, which takes no such bits, and `chmod` in a script")
+		s.noteBadCopy(render.CodeSetID, shown,
+			"is copied without its setuid and setgid bits, because the copy has a different owner or group",
+			"run tailor as the owner of the file, or set `permissions` and add these bits with `chmod` in a script")
 	}
 }
 

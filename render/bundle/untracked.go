@@ -102,8 +102,8 @@ func (s *search) noteGlob(r request, glob string) {
 		s.addGenerated(dir, "", true)
 	case s.kind.isCopied() && !slices.ContainsFunc(s.assets, func(a *Asset) bool { return a.Optional }):
 		s.noteBadCopy(render.CodeLateFiles, r.value,
-			"matches no generated file yet, and a build will not look for later ones",
-			"generate them into a directory of their own, or before `tailor render`")
+			"matches no generated file yet, and a build will not pick up files that are generated later",
+			"generate them in a separate directory, or before you run `tailor render`")
 	}
 }
 

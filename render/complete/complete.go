@@ -48,7 +48,7 @@ func images(w *render.Workspace, line render.Selection) []shell.Candidate {
 	var found []shell.Candidate
 	for _, img := range w.Images {
 		if img.Name != "" && !isTyped(line, img.Name) {
-			found = append(found, shell.Candidate{Text: img.Name, Note: diag.Count(len(img.Cells), "cell")})
+			found = append(found, shell.Candidate{Text: img.Name, Note: diag.Count(w.CountCells(img, nil), "cell")})
 		}
 	}
 	return found

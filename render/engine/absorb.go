@@ -46,7 +46,8 @@ func Absorb(ctx context.Context, o Options, a AbsorbOptions) (*Summary, Diagnost
 // absorb has the steps of [Absorb].
 func (r *run) absorb(o AbsorbOptions) error {
 	if o.Force && len(o.Files) == 0 {
-		r.usageError(r.Origin, "`--force` needs the configs that are to win", "write `tailor absorb --force FILE`")
+		r.usageError(r.Origin,
+			"`--force` needs the configs that should win over their sources", "write `tailor absorb --force FILE`")
 	}
 	if err := r.beginEdit(o.DryRun); err != nil {
 		return err
@@ -167,7 +168,7 @@ func checkUnmodified(files []absorb.File) (faults []diag.Diagnostic) {
 	for _, f := range files {
 		if text, _ := os.ReadFile(f.Path); !bytes.Equal(text, f.Text) {
 			faults = append(faults, diag.New(changeset.CodeUneditable, source.NewOutputPath(f.Path).Whole(),
-				"`"+f.Path+"` was changed meanwhile", "nothing was written: run `tailor` again"))
+				"`"+f.Path+"` changed while tailor was running", "nothing was written; run the command again"))
 		}
 	}
 	return faults
@@ -221,13 +222,13 @@ func (r *run) suggestForRemaining(o AbsorbOptions, c absorb.Choice) {
 	}
 	if r.summary.Hint = c.Hint; len(c.Others) > 0 {
 		r.suggestNext([]string{command(append([]string{"absorb"}, c.Others...)...),
-			"add the cells of new configs, remove those of deleted ones"})
+			"add cells for new configs, and remove the cells of deleted ones"})
 	}
 	if len(c.Outdated) > 0 {
-		r.suggestNext([]string{command("export"), "brings " + diag.Count(len(c.Outdated), "config") + " up to date"})
+		r.suggestNext([]string{command("export"), "update " + diag.Count(len(c.Outdated), "config")})
 	}
 	if len(c.Outdated) > 0 && len(o.Files) > 0 {
 		r.suggestNext([]string{command(append([]string{"absorb", "--force"}, c.Outdated...)...),
-			"takes back the change of the sources instead"})
+			"or revert the change in the sources instead"})
 	}
 }

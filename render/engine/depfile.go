@@ -40,8 +40,8 @@ func (r *run) writeDepfile() error {
 		linked, err := output.Depfile(depfile, stamp, prerequisites)
 		for _, name := range linked {
 			r.report.Add(diag.Warn(render.CodeUnspelt, source.NewOutputPath(depfile).Whole(),
-				"make and ninja cannot read the name `"+name+"`, so they watch a link to it beside the stamp",
-				"keep the link with the stamp; `warnings: { T0813: off }` in tailor.yaml silences this"))
+				"make and ninja cannot parse the file name `"+name+"`, so the depfile lists a link to it instead",
+				"keep the link next to the stamp file; to silence this, add `warnings: { T0813: off }` to tailor.yaml"))
 		}
 		if err != nil {
 			return err

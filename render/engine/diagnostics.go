@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"tailor/internal/diag"
+	"tailor/internal/layout"
 )
 
 // Diagnostics are the errors and warnings of a call. The zero value has none.
@@ -54,6 +55,22 @@ func (d Diagnostics) String() string {
 	var b strings.Builder
 	_ = d.Print(&b, diag.Printer{}) // a Builder does not fail
 	return b.String()
+}
+
+// diagnostics returns those of the run. In a workspace without a tailor.yaml, a help that needs one gets a note, since
+// an empty tailor.yaml would hide the image next to it.
+func (r *run) diagnostics() []diag.Diagnostic {
+	all := r.report.All()
+	if r.workspace == nil || r.workspace.Marker() != layout.Image {
+		return all
+	}
+	for i, d := range all {
+		if strings.Contains(d.Help, " in "+layout.Workspace) || strings.Contains(d.Help, " to "+layout.Workspace) {
+			all[i].Notes = append(slices.Clip(d.Notes),
+				"if you create a tailor.yaml next to image.yaml, it also needs `images: { members: [.] }`")
+		}
+	}
+	return all
 }
 
 // shownPath returns a path for a message.

@@ -31,8 +31,9 @@ type Suggestion struct{ Command, Purpose string }
 // refuseSet reports --set in a command that writes files which people commit.
 func (r *run) refuseSet() {
 	for _, arg := range r.Set {
-		r.usageError(arg.Span, "this command does not take `--set`: committed files must depend on the repository alone",
-			"change the param under `params:`, or give `--set` to `tailor render` or `tailor build`")
+		r.usageError(arg.Span,
+			"this command does not accept `--set`, because committed files must depend only on the repository",
+			"change the param under `params:`; `--set` works with commands such as `render` and `build`")
 	}
 }
 

@@ -101,7 +101,8 @@ func (r *run) takePathArgument() (path render.Arg) {
 func (r *run) resolvePath(e *Explanation) {
 	steps, err := yamltree.ParsePath(e.Path.Value)
 	if bad, ok := errors.AsType[*yamltree.PathError](err); ok {
-		r.usageError(e.Path.Part(bad.Start, bad.End), bad.Message, bad.Help)
+		help := strings.Replace(bad.Help, "[*] for every item, ", "", 1) // explain takes no wildcards
+		r.usageError(e.Path.Part(bad.Start, bad.End), bad.Message, help)
 		return
 	}
 	steps = steps.InConfig()

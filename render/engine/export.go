@@ -79,6 +79,11 @@ func (r *run) keepExported(plan *render.Plan) {
 				"add it to `export.images` in tailor.yaml, which has "+diag.List(names))
 		}
 	}
+	isExported := func(c *render.Cell) bool { return slices.Contains(names, c.Image.Name) }
+	if plan.Partial && len(plan.Cells) > 0 && !slices.ContainsFunc(plan.Cells, isExported) && r.report.Errors() == 0 {
+		r.report.Add(diag.New(render.CodeEmptySelection, r.Origin.File.Whole(), "none of the selected cells is exported",
+			"add `"+plan.Cells[0].Image.Name+"` to `export.images` in tailor.yaml, which has "+diag.List(names)))
+	}
 	plan.Restrict(names, r.Selection())
 }
 

@@ -87,7 +87,7 @@ func (r *run) writeScaffold(name render.Arg, template string) error {
 	}
 	r.suggestNext(next...)
 	if isCopied {
-		r.summary.Hint = "To begin with the configs that are here, remove these files and run `tailor import .`."
+		r.summary.Hint = "To start from the configs that are already here, remove these files and run `tailor import .`."
 	}
 	return nil
 }
@@ -101,7 +101,7 @@ func (r *run) checkEnclosingWorkspace(dir string, lone bool) {
 	}
 	if !lone {
 		r.usageError(r.Origin, "a `tailor.yaml` would hide the image in `"+place.Marker+"`",
-			"move the image and its fragments into a directory, or choose another one")
+			"move the image and its fragments into a subdirectory, or run this command in another directory")
 		return
 	}
 	marker := shownPath(relpath.FromCwd(filepath.Join(place.Dir, place.Marker)))

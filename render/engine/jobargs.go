@@ -35,7 +35,7 @@ func (r *run) jobFlags() string {
 func (r *run) warnOfQuotes() {
 	if strings.Contains(r.workspaceFlag(), "'") {
 		r.report.Add(diag.Warn(render.CodeQuotedArgs, r.Workspace.Span,
-			"the arguments of the jobs need quotes for this path",
+			"this path needs quotes in the arguments of the jobs",
 			"run this command and the jobs in the directory of the workspace, without `--manifest`"))
 	}
 }

@@ -38,7 +38,7 @@ func (r *run) jobs(j JobOptions) ([]jobs.Job, error) {
 		j.Shards = jobs.Spread(len(list), j.Limit)
 		if r.Shard.Value != "" {
 			r.usageError(r.Shard.Span,
-				"the shard has "+diag.Count(len(list), "cell")+", and a matrix at most "+diag.Count(j.Limit, "job"),
+				"the shard has "+diag.Count(len(list), "cell")+", but a matrix can have at most "+diag.Count(j.Limit, "job"),
 				"remove `--shard` to get jobs of several cells, or make the shards smaller")
 		}
 	}

@@ -26,7 +26,7 @@ func (r *run) list() ([]ImageInfo, error) {
 	cells := map[*render.Image]int{}
 	if selection := r.Selection(); selection.IsEmpty() && !selection.Partial {
 		for _, img := range r.workspace.Images {
-			cells[img] = len(img.Cells)
+			cells[img] = r.workspace.CountCells(img, nil)
 		}
 		return infosOf(r.workspace, cells), nil
 	}
@@ -34,7 +34,7 @@ func (r *run) list() ([]ImageInfo, error) {
 		return nil, err
 	}
 	for _, cell := range r.plan.Cells {
-		cells[cell.Image]++
+		cells[cell.Image] += len(cell.Outputs)
 	}
 	return infosOf(r.workspace, cells), nil
 }
@@ -114,7 +114,7 @@ type FragmentInfo struct {
 func detailsOf(w *render.Workspace, img *render.Image) *ImageDetails {
 	cells := w.Evaluate(img)
 	d := &ImageDetails{
-		ImageInfo: infoOf(img, len(img.Cells)), Dir: filepath.Join(w.Dir(), img.Dir),
+		ImageInfo: infoOf(img, w.CountCells(img, nil)), Dir: filepath.Join(w.Dir(), img.Dir),
 		Outputs: []string{}, Bases: []json.RawMessage{}, Fragments: []FragmentInfo{},
 	}
 	seen := map[string]bool{}

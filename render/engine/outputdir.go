@@ -72,7 +72,7 @@ func (r *run) applyChanges() error {
 	}
 	unlock, err := output.Lock(r.ctx, r.destination.Dir, func() {
 		work.Begin(r.ctx, "waiting")
-		r.Notify("waiting for another tailor that writes to `" + shownPath(r.destination.Dir) + "`")
+		r.Notify("waiting for another tailor process that is writing to `" + shownPath(r.destination.Dir) + "`")
 	})
 	if err != nil {
 		return err
@@ -96,6 +96,6 @@ func (r *run) checkOutputLink() error {
 		return nil
 	}
 	return new(diag.New(output.CodeInTheWay, source.NewOutputPath(load.OutputDir(w)).Whole(),
-		"the link `"+layout.DefaultOutput+"` leads out of "+limit,
-		"if you made it, write `--output-dir "+load.OutputDir(w)+"`"))
+		"the link `"+layout.DefaultOutput+"` points outside "+limit,
+		"if that is intended, add `--output-dir "+load.OutputDir(w)+"`"))
 }

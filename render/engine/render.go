@@ -97,7 +97,7 @@ func (r *run) setRenderOptions(o RenderOptions) {
 		r.usageError(r.Origin, "`Assets` cannot be `"+o.Assets+"`", "write `copy` or `none`")
 	}
 	if o.Mode > Piped {
-		r.usageError(r.Origin, "`Mode` cannot be "+strconv.Itoa(int(o.Mode)), "take one of its constants")
+		r.usageError(r.Origin, "`Mode` cannot be "+strconv.Itoa(int(o.Mode)), "use one of its constants")
 	}
 	r.checkDepfile()
 	r.checkShard()

@@ -47,7 +47,7 @@ func (r *run) reportPage(o ReportOptions) ([]byte, error) {
 		return nil, err
 	}
 	var page []byte
-	failure, err := work.Await(r.ctx, "making the page", func() (err error) {
+	failure, err := work.Await(r.ctx, "generating the page", func() (err error) {
 		page, err = content.html()
 		return err
 	})

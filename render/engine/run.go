@@ -124,5 +124,5 @@ func finish[T any](r *run, result T, err error) (T, Diagnostics) {
 		var none T
 		return none, Diagnostics{ended: r.ctx.Err()}
 	}
-	return result, Diagnostics{parts: append([]diag.Part{{Printer: r.printer, List: r.report.All()}}, ofSides...)}
+	return result, Diagnostics{parts: append([]diag.Part{{Printer: r.printer, List: r.diagnostics()}}, ofSides...)}
 }

@@ -35,7 +35,8 @@ func (r *run) writeSchemas() error {
 		return nil
 	}
 	if faults.HasErrors() {
-		r.summary.Hint = "`tailor validate` reports errors. If they hide a `checks.schema`, run this again after the fix."
+		r.summary.Hint = "The workspace has errors; see `tailor validate`. If you use `checks.schema`, run this again " +
+			"once they are fixed."
 	}
 	if render.InGit(r.sources.Absolute(schema.Path("image"))) {
 		return new(diag.New(output.CodeInTheWay, source.NewPath(schema.Dir).Whole(),

@@ -33,7 +33,7 @@ func parseShard(text string) (k, n int) {
 func (r *run) checkShard() {
 	if _, n := parseShard(r.Shard.Value); n == 0 && r.Shard.Value != "" {
 		r.usageError(r.Shard.Span, "`--shard` cannot be `"+r.Shard.Value+"`",
-			"write `--shard K/N`, from `--shard 1/4` for the first of four parts to `--shard 4/4` for the last")
+			"write `--shard K/N`, such as `--shard 1/4` for the first of four shards")
 	}
 }
 
@@ -81,9 +81,9 @@ func (r *run) keepArch() {
 	selectThem := "`--select " + matrix.ArchAxis + "=" + otherArch + "`"
 	if len(plan.Cells) == 0 && r.ChangedSince.Value == "" {
 		r.report.Add(diag.New(render.CodeEmptySelection, r.Origin,
-			"no selected cell is for "+r.onlyArch+", which Image Customizer runs as",
+			"no selected cell is for "+r.onlyArch+", the architecture that Image Customizer runs on",
 			"build them on an "+otherArch+" machine, or add "+selectThem+" if Image Customizer runs under emulation"))
 		return
 	}
-	r.Notify("leaving out " + diag.Count(len(others), otherArch+" cell") + "; select them with " + selectThem)
+	r.Notify("skipping " + diag.Count(len(others), otherArch+" cell") + "; select them with " + selectThem)
 }

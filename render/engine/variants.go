@@ -42,7 +42,7 @@ func Rename(ctx context.Context, o Options, v VariantOptions, name render.Arg) (
 func (r *run) rename(v VariantOptions, name render.Arg) error {
 	axis, value := v.target()
 	if strings.HasSuffix(v.Target.Value, "=") || strings.Contains(name.Value, "=") {
-		r.usageError(v.Target.Span, "`tailor rename` takes an axis or a value, and the new name alone",
+		r.usageError(v.Target.Span, "`tailor rename` needs an axis or a value, followed by just the new name",
 			"write `tailor rename [IMAGE] AXIS=OLD NEW` or `tailor rename [IMAGE] AXIS NEW`")
 	}
 	img, err := r.openImageToEdit(v)
@@ -71,7 +71,8 @@ func Remove(ctx context.Context, o Options, v VariantOptions) (*Summary, Diagnos
 func (r *run) remove(v VariantOptions) error {
 	axis, value := v.target()
 	if value.Value == "" || strings.ContainsAny(v.Target.Value, ",!") {
-		r.usageError(v.Target.Span, "`tailor remove` takes one value of an axis", "write `tailor remove [IMAGE] AXIS=VALUE`")
+		r.usageError(v.Target.Span,
+			"`tailor remove` needs exactly one value of an axis", "write `tailor remove [IMAGE] AXIS=VALUE`")
 	}
 	img, err := r.openImageToEdit(v)
 	if err != nil {
@@ -127,6 +128,6 @@ func (r *run) commitVariants(dryRun bool, text string) error {
 	if _, err := w.Stat(path.Join(cmp.Or(w.Settings.ExportDir, "."), render.OutputManifest)); err == nil {
 		command = "tailor export"
 	}
-	r.suggestNext([]string{command, "write the configs, and remove those that no cell makes now"})
+	r.suggestNext([]string{command, "write the configs, and delete the obsolete ones"})
 	return nil
 }

@@ -190,7 +190,7 @@ func watchFault(dir string, err error) error {
 	dir = shownPath(relpath.FromCwd(dir))
 	why, help := diag.Cause(err), "make the directory readable, or run without `--watch`"
 	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EMFILE) {
-		why = "the limit of the system is reached"
+		why = "the system limit on watched files is reached"
 		help = "raise `fs.inotify.max_user_watches` and `fs.inotify.max_user_instances` with `sysctl`, " +
 			"or stop other programs that watch files"
 	}

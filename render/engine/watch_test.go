@@ -14,7 +14,7 @@ import (
 
 func TestWatchFault(t *testing.T) {
 	t.Parallel()
-	const full = `error[T0709]: cannot watch ` + "`gizmo`" + `: the limit of the system is reached
+	const full = `error[T0709]: cannot watch ` + "`gizmo`" + `: the system limit on watched files is reached
   --> gizmo
    = help: raise ` + "`fs.inotify.max_user_watches` and `fs.inotify.max_user_instances` with `sysctl`" + `, or stop other programs that watch files
 `

@@ -186,7 +186,7 @@ func Near(renderings []render.Rendering, steps yamltree.Path) string {
 			return "did you mean `" + near.String() + "`?"
 		}
 	}
-	return "`tailor explain --blame` prints a config with the place of every line"
+	return "`tailor explain --blame` prints the whole config, with the source of every line"
 }
 
 // similarPath returns steps with its misspelled key corrected, or else the first path in config that ends in the same

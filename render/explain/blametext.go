@@ -75,9 +75,11 @@ func (p Printer) blameLines(r render.Rendering, lines []Line, t screen.Terminal)
 		if l.Part > 0 {
 			continue
 		}
-		separator := "  # with "
+		separator, seen := "  # with ", map[place]bool{}
 		for _, at := range p.placesOf(l.Params(r)) {
-			texts[i], separator = texts[i]+separator+at.String(), ", "
+			if !seen[at] {
+				texts[i], separator, seen[at] = texts[i]+separator+at.String(), ", ", true
+			}
 		}
 	}
 	return texts

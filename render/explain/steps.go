@@ -63,7 +63,7 @@ func (l layout) details(s *Story) string {
 	for i, g := range s.Gone {
 		removedRows[i][0] = formatItem(g.node, maxWidth)
 	}
-	return text + "gone:\n" + l.formatTable("  ", removedRows)
+	return text + "removed:\n" + l.formatTable("  ", removedRows)
 }
 
 // itemsText returns a table of the items in list with their places. If that is too wide, the file and the reason are
@@ -127,7 +127,7 @@ func describeResult(value, last *yamltree.Node) string {
 	switch {
 	case value == nil:
 		return "nothing"
-	case value.Kind == yamltree.Scalar && last.Has(yamltree.HasTemplate):
+	case value.Kind == yamltree.Scalar && last.Has(yamltree.HasTemplate) && directives.ShownText(value) != directives.Shown(last):
 		return directives.ShownText(value) + ", from the template " + directives.Shown(last)
 	// the template was expanded with the params of a part
 	case value.Kind == yamltree.Scalar && template.Is(value.Span.Text()):
@@ -144,9 +144,9 @@ func describeEvent(e directives.Event) string {
 	value, by := describeValue(directives.Body(e.Node)), e.Priority.By()
 	switch {
 	case e.Outranked:
-		return value + by + " is outranked"
+		return value + by + " is overridden"
 	case e.Outranks:
-		return describeOutranking(e, value) + by + ", which outranks " + describeValue(e.Before)
+		return describeOutranking(e, value) + by + ", overriding " + describeValue(e.Before)
 	case e.After != nil && directives.IsDirective(e.Node):
 		return describeListEdits(e)
 	case e.Before == nil || e.After == nil || e.Before.Kind != e.After.Kind:
@@ -160,7 +160,7 @@ func describeEvent(e directives.Event) string {
 	case yamltree.SameScalar(e.Before, e.After):
 		return "sets " + value + by + ", in conflict with " + describeValue(e.Before)
 	}
-	return "sets " + value + ", overrides " + describeValue(e.Before) + " (`scalar: last`)"
+	return "sets " + value + ", overriding " + describeValue(e.Before) + " (`scalar: last`)"
 }
 
 // describeOutranking describes an event that overrode a value of a lower priority. value is the new value, formatted.
@@ -177,7 +177,7 @@ func describeListMerge(e directives.Event) string {
 	appends := "appends " + diag.Count(added, "item")
 	switch merged := len(e.Node.Items) - added; {
 	case e.Policy == directives.ListReplace:
-		return "sets " + describeValue(e.Node) + ", over " + describeValue(e.Before) + " (`list: replace`)"
+		return "sets " + describeValue(e.Node) + ", overriding " + describeValue(e.Before) + " (`list: replace`)"
 	case e.Policy == directives.ListSet || merged == 0:
 		return appends
 	case added == 0:
@@ -193,13 +193,13 @@ func describeOverride(e directives.Event) string {
 	switch {
 	case e.Before == nil:
 	case !e.Holds && yamltree.Equal(e.Before, e.After):
-		over = ", outranked by " + describeValue(e.Before)
+		over = ", overridden by " + describeValue(e.Before)
 	default:
-		over = ", over " + describeValue(e.Before)
+		over = ", overriding " + describeValue(e.Before)
 	}
 	switch {
 	case e.Repeated:
-		return "`$use` " + describeValue(e.Node) + ", which is merged already"
+		return "`$use` " + describeValue(e.Node) + ", which is already merged"
 	case e.Above != "":
 		return "`" + e.Directive + "` of the whole `" + e.Above + "`" + over
 	case e.Directive == directives.KeyUnset:

@@ -33,7 +33,7 @@ func (img *Image) Check(at render.Place, dir string, files []File, more map[stri
 	defer w.Close()
 	if w.Image(img.Name) == nil && report.Errors() == 0 {
 		return []diag.Diagnostic{diag.New(render.CodeNotTaken, source.NewPath(at.Marker).Whole(),
-			"`"+at.Marker+"` leaves out an image in `"+dir+"`", "add `"+dir+"` to `images.members`")}
+			"`"+at.Marker+"` would exclude an image in `"+dir+"`", "add `"+dir+"` to `images.members`")}
 	}
 	faults := img.Compare(w, dir)
 	if len(faults) > 0 && report.Errors() > 0 {
@@ -55,7 +55,8 @@ func (img *Image) Compare(w *render.Workspace, dir string) []diag.Diagnostic {
 		img.Configs[i].Slug = r.Output.Slug
 		if r.Config == nil || img.data(r.Config) != img.data(c.root()) {
 			faults = append(faults, diag.New(CodeDiffers, source.NewOutputPath(path.Join(dir, c.FileName())).Whole(),
-				"`"+c.FileName()+"` would come out with other data", "nothing was written: please report this, with the config"))
+				"`"+c.FileName()+"` would be rendered with different data",
+				"nothing was written; this is a bug in tailor, so please report it with the config"))
 		}
 	}
 	return faults

@@ -144,7 +144,7 @@ func (img *Image) Files() []File {
 	img.Remarks = nil
 	for _, at := range slices.Sorted(maps.Keys(p.sortable)) {
 		if p.sortable[at] {
-			img.Remarks = append(img.Remarks, "with `--ignore-order "+at+"` the variants share more of that list")
+			img.Remarks = append(img.Remarks, "with `--ignore-order "+at+"`, the variants can share more of that list")
 		}
 	}
 	return append(files, layouts...)
@@ -184,9 +184,10 @@ func (img *Image) SetAxes(fileName render.Arg) []diag.Diagnostic {
 	case misfit != "" && template.Match(img.FileName, layout.Stem(misfit), cover.Allows) != nil:
 		return []diag.Diagnostic{diag.New(CodeMisfit, fileName.Span,
 			"`"+misfit+"` differs from another config only in its extension, so both would be one cell",
-			"rename one of them, or leave out `--file-name`")}
+			"rename one of them, or omit `--file-name`")}
 	case misfit != "":
-		return []diag.Diagnostic{diag.New(CodeMisfit, fileName.Span, "`"+misfit+"` does not fit `"+fileName.Value+"`",
+		return []diag.Diagnostic{diag.New(CodeMisfit, fileName.Span,
+			"`"+misfit+"` does not match `"+fileName.Value+"`",
 			"write an axis for each part that varies, as in `${variant}-${arch}`; `arch` is amd64 or arm64")}
 	}
 	if arch := arches(img.Configs); arch != nil && !slices.ContainsFunc(axes, axis.isArch) {

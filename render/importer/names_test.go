@@ -39,10 +39,10 @@ func TestAxes(t *testing.T) {
 		{"hub-home-arm64 hub-pro-arm64", "", "edition=home|pro arch=arm64"},
 		{"a-b-c a-b-d a-e-c", "${x}-${y}", "x=a-b|a-e y=c|d"},
 		{"a-amd64 b-arm64", "${kind}-${arch}.yaml", "kind=a|b arch=amd64|arm64"},
-		{"a-amd64 b-riscv", "${kind}-${arch}", "`b-riscv.yaml` does not fit `${kind}-${arch}`"},
+		{"a-amd64 b-riscv", "${kind}-${arch}", "`b-riscv.yaml` does not match `${kind}-${arch}`"},
 		{"a-b", "${feature}-${x}", ""},
 		{"a-b c-b", "${feature}-${x}", "an axis cannot be called `feature` feature=a|c"},
-		{"a-b c-d", "${x}-${x}", "`a-b.yaml` does not fit `${x}-${x}`"},
+		{"a-b c-d", "${x}-${x}", "`a-b.yaml` does not match `${x}-${x}`"},
 	}
 	for _, tt := range tests {
 		var img importer.Image

@@ -57,7 +57,7 @@ func Read(args []render.Arg) (dir string, configs []Config, skipped []string, fa
 	}
 	if len(commands) > 1 {
 		faults = append(faults, diag.New(CodeNotOne, args[0].Span,
-			"the configs lie in "+strconv.Itoa(len(commands))+" directories",
+			"the configs are in "+strconv.Itoa(len(commands))+" directories",
 			"an image has one directory, because its configs have relative paths: run "+diag.List(commands)+
 				", or move the configs into one directory to make one image"))
 	}
@@ -75,13 +75,13 @@ func read(arg render.Arg, name string) (c Config, _ []diag.Diagnostic) {
 	root, faults := yamltree.Parse(c.File)
 	if c.Root = root; root != nil && root.Kind != yamltree.Map {
 		faults = append(faults, diag.New(CodeNoConfig, root.Shown(nil), "a config must be a map, not a "+root.Kind.String(),
-			"leave the file out"))
+			"omit this file"))
 	}
 	for _, l := range yamltree.Lines(root) {
 		if root.Has(yamltree.HasDirective) && l.Key != nil && strings.HasPrefix(l.Key.Name, "$") {
 			faults = append(faults, diag.New(CodeNoConfig, l.Key.Span,
 				"`"+l.Key.Name+"` is a directive of tailor, not a key of a config",
-				"name the configs only, not the files that tailor makes them from"))
+				"name only configs, not the source files of a tailor workspace"))
 		}
 	}
 	return c, faults

@@ -93,8 +93,8 @@ func entry(in, empty *styled.Value) *styled.Value {
 // definition returns what an image has besides the sections that merge.
 func (img *Image) definition(cells []matrix.Cell) *styled.Value {
 	generated, axes, selection := styled.Texts(img.Generated), styled.Map(), styled.Map()
-	generated.Comments[styled.Above] = "# These files were not there when the configs were imported.\n" +
-		"# Remove an entry unless your build makes its files: they do not count for the digest.\n"
+	generated.Comments[styled.Above] = "# These files did not exist when the configs were imported.\n# Remove an entry " +
+		"unless your build creates its files: changes to them will not trigger a rebuild.\n"
 	for _, axis := range img.Matrix {
 		axes.Add(styled.Texts(axis.Values).As(axis.Name))
 	}

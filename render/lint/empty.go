@@ -36,10 +36,10 @@ func (l *Linter) idleEmpty(e directives.Event, f *facts) {
 		e.Before.Size() < 2 || e.After.Size() != e.Before.Size() {
 		return
 	}
-	d := warning(render.CodeIdleEmpty, "this `[]` changes nothing: the inherited items stay",
+	d := warning(render.CodeIdleEmpty, "this `[]` has no effect, because the inherited items are kept",
 		"write `{ $replace: [] }` to clear the list, or remove the key", e.Node.Label(""))
 	if e.Node.Kind == yamltree.Map {
-		d.Message = "this `{}` changes nothing: the inherited keys stay"
+		d.Message = "this `{}` has no effect, because the inherited keys are kept"
 		d.Help = "write `$unset` to drop the map or `{ $set: {} }` to clear it, or remove the key"
 	}
 	l.report.Add(d)
@@ -49,8 +49,8 @@ func (l *Linter) idleEmpty(e directives.Event, f *facts) {
 // emptyRemove warns of `$remove: []`.
 func (l *Linter) emptyRemove(n *yamltree.Node) {
 	if remove := n.Get(directives.KeyRemove); remove != nil && len(n.Entries) == 1 && isEmptyLiteral(remove) {
-		l.report.Add(warning(render.CodeIdleEmpty, "this `[]` removes nothing: the inherited items stay",
-			"write `{ $replace: [] }` to clear the list, or name the items", remove.Label("")))
+		l.report.Add(warning(render.CodeIdleEmpty, "this `$remove: []` has no effect, because it lists no items",
+			"write `{ $replace: [] }` to clear the list, or list the items to remove", remove.Label("")))
 	}
 }
 
@@ -76,10 +76,10 @@ func (l *Linter) noValue(e yamltree.Entry) {
 		return
 	}
 	d := warning(render.CodeNoValue, "`"+e.Key.Name+"` has no value, so it is null",
-		"remove the key too, or give it a value", labelAt(e.Value, e.Key.Span))
+		"give it a value, or remove the key", labelAt(e.Value, e.Key.Span))
 	if overridden != nil {
 		d.Help = "remove the key to keep the other value, or write `KEY: $unset` to drop it"
-		d.Labels = append(d.Labels, overridden.Label("this value is lost"))
+		d.Labels = append(d.Labels, overridden.Label("this value is overridden"))
 	}
 	if strings.Contains(e.Value.Span.Text(), directives.KeyInclude) {
 		d.Notes = []string{"the included file is empty"}
@@ -114,6 +114,6 @@ func isCommentedOut(key source.Span) bool {
 func (l *Linter) emptyItem(item *yamltree.Node) {
 	if isImplicitNull(item) {
 		l.report.Add(warning(render.CodeNoValue, "this item has no value, so it is null",
-			"remove the `-` too, or give it a value", labelAt(item, item.Span.File.Span(item.Span.Start-1, item.Span.Start))))
+			"give it a value, or remove the `-`", labelAt(item, item.Span.File.Span(item.Span.Start-1, item.Span.Start))))
 	}
 }

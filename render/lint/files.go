@@ -1,8 +1,10 @@
 package lint
 
 import (
+	"io/fs"
 	"maps"
 	"path"
+	"path/filepath"
 	"strings"
 
 	"github.com/bmatcuk/doublestar/v4"
@@ -54,10 +56,10 @@ func (l *Linter) notIncluded() {
 		}
 	}
 	for name, included := range unread {
-		w := warning(render.CodeNotIncluded, "nothing includes `"+name+"`",
+		w := warning(render.CodeNotIncluded, "`"+name+"` is not included anywhere",
 			"`$include` it, or move it to another directory",
 			diag.Label{Span: source.NewPath(name).Whole()})
-		w.Notes = []string{"`" + included + "` beside it is included"}
+		w.Notes = []string{"`" + included + "` in the same directory is included"}
 		l.report.Add(w)
 	}
 }
@@ -73,8 +75,14 @@ func (l *Linter) addUnreadSiblings(unread map[string]string, included string) {
 	for _, e := range entries {
 		name := path.Join(dir, e.Name())
 		if layout.IsYAML(name) && !layout.IsHidden(e.Name()) &&
-			e.Type().IsRegular() && l.w.Info(name) == nil && unread[name] == "" {
+			e.Name() != layout.Workspace && e.Type().IsRegular() && l.w.Info(name) == nil && unread[name] == "" {
 			unread[name] = included
+		}
+	}
+	for _, e := range entries { // a file may be included through a link
+		if name := path.Join(dir, e.Name()); e.Type()&fs.ModeSymlink != 0 && l.w.Info(name) != nil {
+			target, _ := filepath.Rel(render.WithoutLinks(l.w.Dir()), render.WithoutLinks(filepath.Join(l.w.Dir(), name)))
+			delete(unread, filepath.ToSlash(target))
 		}
 	}
 }

@@ -58,9 +58,10 @@ func (l *Linter) idleConfigs() {
 	}
 	for _, img := range l.plan.Images() {
 		for _, key := range IdleConfigs(l.plan, img) {
-			if !hasWarning[key.Span.File] {
-				l.report.Add(warning(render.CodeIdleConfig, "this `config` changes nothing: every cell is the same without it",
-					"remove it, or write what should differ", diag.Label{Span: key.Span}))
+			if !hasWarning[key.Span.File] && !l.settlesTie[key.Span.File] {
+				l.report.Add(warning(render.CodeIdleConfig,
+					"this `config` has no effect, because every cell is the same without it",
+					"remove it, or change it to the values that should differ", diag.Label{Span: key.Span}))
 			}
 		}
 	}
@@ -103,7 +104,7 @@ func (l *Linter) rootFragments() {
 	for dir, owner := range owners {
 		files, _ := fs.Glob(l.w.FS, dir+"/*.yaml") // the name of an axis has no wildcards
 		if len(files) > 0 && !slices.ContainsFunc(files, func(name string) bool { return l.w.Info(name) != nil }) {
-			l.report.Add(warning(fragments.CodeNeverApplies, "`"+dir+"` has fragments, but no image is beside it",
+			l.report.Add(warning(fragments.CodeNeverApplies, "`"+dir+"` has fragments, but is not next to an image.yaml",
 				"move it to `"+path.Join(owner, dir)+"`; to share a file between images, `$use` it",
 				diag.Label{Span: source.NewPath(dir).Whole()}))
 		}

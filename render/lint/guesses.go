@@ -10,6 +10,7 @@ import (
 	"tailor/directives"
 	"tailor/internal/diag"
 	"tailor/internal/ic"
+	"tailor/internal/yamledit"
 	"tailor/internal/yamltree"
 	"tailor/matrix"
 	"tailor/render"
@@ -30,8 +31,9 @@ func (l *Linter) checkUniqueKeys(p directives.Place, _ []*facts) {
 		}
 		first := cmp.Or(seen[name.Value], item)
 		if seen[name.Value] = first; first.Span.File != item.Span.File && !yamltree.Equal(first, item) {
-			l.report.Add(warning(render.CodeNamesake, "the list gets a second item with `"+key+": "+name.Value+"`",
-				"lists are joined; to change the first item, write `$merge: { key: "+key+", items: [...] }`",
+			l.report.Add(warning(render.CodeNamesake,
+				"the list ends up with two items that have `"+key+": "+name.Value+"`",
+				"lists are appended; to change the first item, write `$merge: { key: "+key+", items: [...] }`",
 				name.Label(""), first.Get(key).Label("the first one")))
 		}
 	}
@@ -44,8 +46,9 @@ func (l *Linter) negatedItems(p directives.Place, all []*facts) {
 		for _, n := range f.negations {
 			isMeant := func(other *yamltree.Node) bool { return other.Value == n.Value[1:] }
 			if ic.IsUnordered(strings.TrimPrefix(p.Path(), "config.")) && slices.ContainsFunc(p.Value().List(), isMeant) {
-				l.report.Add(warning(render.CodeForeignOperator, "`"+n.Value+"` goes into the config as a text",
-					"write `$remove: ["+n.Value[1:]+"]` in place of the list to take that item out", n.Label("")))
+				l.report.Add(warning(render.CodeForeignOperator, "`"+n.Value+"` is written to the config as a plain string",
+					"to remove that item, write `$remove: ["+yamledit.Flow(yamledit.String(n.Value[1:]))+
+						"]` in place of the list, and put any other items under `$append`", n.Label("")))
 			}
 		}
 	}
@@ -68,8 +71,8 @@ func (l *Linter) checkForeignVars(img *render.Image, doc *yamltree.Node) {
 		for _, e := range n.Entries {
 			if key, ok := strings.CutSuffix(e.Key.Name, "+"); ok && e.Value.Kind == yamltree.List &&
 				e.Key.Style == yamltree.Plain && matrix.ValidName(key) {
-				l.report.Add(warning(render.CodeForeignOperator, "`"+e.Key.Name+"` goes into the config as a key",
-					"write `"+key+":`, because lists are joined anyway; or quote it to mean the key", labelAt(n, e.Key.Span)))
+				l.report.Add(warning(render.CodeForeignOperator, "`"+e.Key.Name+"` is written to the config as a plain key",
+					"write `"+key+":`, because lists are appended anyway; to keep this key, quote it", labelAt(n, e.Key.Span)))
 			}
 		}
 		if !strings.Contains(n.Value, "{{") && strings.Count(n.Value, "$") == strings.Count(n.Value, "${") {
@@ -77,8 +80,8 @@ func (l *Linter) checkForeignVars(img *render.Image, doc *yamltree.Node) {
 		}
 		if m := foreignVarPattern().FindStringSubmatch(n.Value); m != nil && n.Style != yamltree.SingleQuoted {
 			if name := m[2] + m[3] + m[4]; isName(name) || strings.Contains(m[1], ".Values.") {
-				l.report.Add(warning(render.CodeForeignOperator, "`"+m[1]+"` goes into the config as a text",
-					"write `${"+name+"}` for an axis or a param, or single quotes to mean the text", n.Label("")))
+				l.report.Add(warning(render.CodeForeignOperator, "`"+m[1]+"` is written to the config as a plain string",
+					"write `${"+name+"}` for an axis or a param; to keep the text, put it in single quotes", n.Label("")))
 			}
 		}
 	})
@@ -90,8 +93,8 @@ func (l *Linter) conflictMarkers(img *render.Image) {
 	for _, name := range texts {
 		if file := l.w.File(name); file != nil && !file.Conflict().IsZero() {
 			l.report.Add(diag.Warn(render.CodeConflictMarker, file.Conflict(),
-				"the file has a merge conflict that is not resolved",
-				"keep the right lines, and remove the markers: they would go into the config"))
+				"the file has an unresolved merge conflict",
+				"resolve it and remove the markers, or they will end up in the config"))
 		}
 	}
 }

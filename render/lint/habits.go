@@ -18,16 +18,17 @@ func (l *Linter) foreignOperator(n *yamltree.Node) {
 	var help string
 	switch end := strings.IndexAny(n.Value, " :"); {
 	case spruceEquivalent(n.Value) != "":
-		help = "use `" + spruceEquivalent(n.Value) + "` instead, or quote it to mean the text"
+		help = "use `" + spruceEquivalent(n.Value) + "` instead; to keep the text, quote it"
 	case n.Value[0] == '$' && isTypo(n.Value, directives.KeyUnset),
 		slices.Contains([]string{"$delete", directives.KeyRemove, "$reset"}, n.Value):
-		help = "did you mean `$unset`? Quote it to mean the text"
+		help = "to remove a key, write `KEY: $unset`; to remove list items, use `$remove`; to keep the text, quote it"
 	case end > 0 && isDirectiveName(n.Value[:end]):
-		help = "a directive is a key: write `{ " + n.Value[:end] + ": ... }`, or quote it to mean the text"
+		help = "a directive must be a key, so write `{ " + n.Value[:end] + ": ... }`; to keep the text, quote it"
 	default:
 		return
 	}
-	l.report.Add(warning(render.CodeForeignOperator, "`"+n.Value+"` goes into the config as a text", help, n.Label("")))
+	l.report.Add(warning(render.CodeForeignOperator,
+		"`"+n.Value+"` is written to the config as a plain string", help, n.Label("")))
 }
 
 // spruceEquivalent returns tailor's equivalent of a spruce operator, such as `$unset` for `(( prune ))`. It returns ""
@@ -61,7 +62,7 @@ func (l *Linter) missingDollar(p directives.Place, all []*facts) {
 		return
 	}
 	if key := n.Entries[0].Key; isDirectiveName("$"+key.Name) && key.Style == yamltree.Plain {
-		l.report.Add(warning(render.CodeForeignOperator, "`"+key.Name+"` goes into the config as a key",
-			"did you mean `$"+key.Name+"`? Quote it to mean the key", labelAt(n, key.Span)))
+		l.report.Add(warning(render.CodeForeignOperator, "`"+key.Name+"` is written to the config as a plain key",
+			"did you mean `$"+key.Name+"`? To keep this key, quote it", labelAt(n, key.Span)))
 	}
 }

@@ -3,12 +3,11 @@ package lint
 import (
 	"cmp"
 	"slices"
-	"strconv"
-	"strings"
 
 	"tailor/directives"
 	"tailor/internal/diag"
 	"tailor/internal/items"
+	"tailor/internal/yamledit"
 	"tailor/internal/yamltree"
 	"tailor/render"
 )
@@ -16,7 +15,7 @@ import (
 // warnEditInNewItem defers a warning about the directive s, whose enclosing item is added to its list instead of being
 // merged onto an inherited item.
 func (l *Linter) warnEditInNewItem(img *render.Image, s docValue) {
-	d := noTargetWarning(s, "its item is added to the list as a new one")
+	d := noTargetWarning(s, "its item is appended to the list as a new one")
 	by := "index: 0"
 	if key, _ := items.ID(s.item.node); key != "" {
 		by = "key: " + key
@@ -24,9 +23,9 @@ func (l *Linter) warnEditInNewItem(img *render.Image, s docValue) {
 	d.Help = "to change an inherited item, write `" + s.item.key.Name + ": { $merge: { " + by + ", items: [...] } }`"
 	if key := l.mergeKeyOf[s.item.node.Span]; key != "" {
 		d.Help = diag.Suggest(s.item.node.Get(key).Value, l.withinSuggestionBudget(l.earlierKeyValues(img, *s.item, key)),
-			"write `"+key+"` as the inherited item has it; a new item needs no directive")
+			"give `"+key+"` the same value as in the inherited item; for a new item, remove the directive")
 	} else if s.item.edit == directives.KeyMerge {
-		d.Help = "write the list and the keys as the inherited item has them; a new item needs no directive"
+		d.Help = "use the same list and keys as the inherited item; for a new item, remove the directive"
 	}
 	l.deferWarning(d)
 }
@@ -81,19 +80,16 @@ func (l *Linter) hasEarlierSameID(img *render.Image, item docValue) bool {
 // suggestMatch returns a `$match` for the map in list whose name is closest to that of removal, an item of `$remove`.
 // It returns "" if no name is similar.
 func suggestMatch(removal *yamltree.Node, list []*yamltree.Node) string {
-	var keys, names []string
+	var keys, names, texts []string
 	for _, n := range list {
 		if key, name := items.ID(n); key != "" {
-			keys, names = append(keys, key), append(names, name.Value)
+			keys, names, texts = append(keys, key), append(names, name.Value), append(texts, yamledit.Flow(name))
 		}
 	}
 	name := diag.Nearest(items.Name(cmp.Or(removal.Get(directives.KeyMatch), removal)), names)
 	if name == "" {
 		return ""
 	}
-	key := keys[slices.Index(names, name)]
-	if strings.ContainsAny(name, ",[]{}: #\n") {
-		name = strconv.Quote(name)
-	}
-	return "{ $match: { " + key + ": " + name + " } }"
+	at := slices.Index(names, name)
+	return "{ $match: { " + keys[at] + ": " + texts[at] + " } }"
 }

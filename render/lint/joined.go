@@ -25,8 +25,8 @@ func (l *Linter) joinedKey(e yamltree.Entry) {
 func (l *Linter) noBreakSpace(n *yamltree.Node) {
 	const space = "\u00a0"
 	warn := func(at source.Span) {
-		l.report.Add(warning(render.CodeJoinedKey, "YAML takes a no-break space (U+00A0) for a letter",
-			"replace it by a space, or quote the text", labelAt(n, at)))
+		l.report.Add(warning(render.CodeJoinedKey, "this is a no-break space (U+00A0), which YAML does not treat as a space",
+			"replace it with a normal space, or quote the text", labelAt(n, at)))
 	}
 	if first, _, ok := strings.Cut(n.Span.Text(), space); n.Kind == yamltree.Scalar && ok && n.Style != yamltree.Whole &&
 		!strings.ContainsAny(first, " \"'|>") && (first == "" || first == "-" || strings.HasSuffix(first, ":")) {
@@ -101,6 +101,6 @@ func (l *Linter) joinedChild(e yamltree.Entry) {
 	} else if name == "" || strings.TrimFunc(name, unicode.IsLetter) != "" || value == "" || value[0] == '/' {
 		return
 	}
-	l.report.Add(warning(render.CodeJoinedKey, "`"+words[0]+"` is a text, because a space is missing",
-		"write `"+meant+"`, or quote it to mean the text", e.Value.Label("")))
+	l.report.Add(warning(render.CodeJoinedKey, "`"+words[0]+"` is read as a string, because a space is missing",
+		"write `"+meant+"`; to keep the text, quote it", e.Value.Label("")))
 }

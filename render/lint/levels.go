@@ -18,7 +18,8 @@ func (l *Linter) checkKeyLevels(img *render.Image, doc *yamltree.Node) {
 	docValue{node: doc}.walk(func(s docValue) {
 		for _, e := range s.node.Entries {
 			if help := l.levelHelp(img, s, e); help != "" {
-				l.report.Add(warning(render.CodeWrongLevel, "this makes the key `"+s.path.Key(e.Key.Name).String()+"`", help,
+				l.report.Add(warning(render.CodeWrongLevel,
+					"this key ends up at `"+s.path.Key(e.Key.Name).String()+"`; check its nesting", help,
 					labelAt(s.node, e.Key.Span)))
 			}
 		}
@@ -34,7 +35,7 @@ func (l *Linter) levelHelp(img *render.Image, s docValue, e yamltree.Entry) stri
 	isWholeFile := s.key.Span.File != e.Key.Span.File && len(s.node.Entries) == 1 && e.Value.Kind != yamltree.Scalar
 	switch {
 	case name == s.path[len(s.path)-1].Key && (isWholeFile || len(s.path) == 1):
-		return "remove this `" + name + ":` and keep what is below it: it already stands inside `" + name + "`"
+		return "remove this `" + name + ":` and unindent what is below it, because it is already inside `" + name + "`"
 	case len(s.path) == 1 && settingHelp(e) != "":
 		return settingHelp(e)
 	case strings.Contains(name, ".") && !isEdit(e.Value): // a directive is reported for its missing target instead
@@ -43,7 +44,7 @@ func (l *Linter) levelHelp(img *render.Image, s docValue, e yamltree.Entry) stri
 			meant = meant.Key(key)
 		}
 		if l.outlineOf(img).fromOtherFile(meant, e.Value) != nil {
-			return "a dot makes no level: write each key of `" + name + "` on its own line, indented"
+			return "dots do not create nested keys, so write each key of `" + name + "` on its own, indented line"
 		}
 	}
 	return ""
@@ -70,7 +71,7 @@ func isSetting(e yamltree.Entry) bool {
 func settingHelp(e yamltree.Entry) string {
 	switch name := e.Key.Name; {
 	case isSetting(e):
-		return "`" + name + "` is a setting of tailor: write it beside `config`, not below it"
+		return "`" + name + "` is a setting of tailor, so unindent it to the same level as `config`"
 	case slices.Contains([]string{"when", "if", "extends", "inherits", "vars"}, name):
 		return habit.KeyHelp(name)
 	}

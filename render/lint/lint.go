@@ -41,6 +41,7 @@ type Linter struct {
 	listID           int                            // identifies the list being scanned, see itemClass
 	reportedRepeats  map[[2]*yamltree.Node]bool     // each repeated item with its first occurrence
 	mergeKeyOf       map[source.Span]string         // for each item merged by a single key, that key
+	settlesTie       map[*source.File]bool          // the fragments with a `$set` that resolves a T0414
 	overriddenByNull map[source.Span]*yamltree.Node // by the span of the implicit null
 	rechecks         map[*directives.Layer][]recheck
 	removals         map[*yamltree.Node]*removeTargets // by the list of each `$remove` with an item unmatched so far
@@ -59,7 +60,7 @@ func New(w *render.Workspace, plan *render.Plan) *Linter {
 		mergeKeyOf: map[source.Span]string{}, overriddenByNull: map[source.Span]*yamltree.Node{},
 		rechecks: map[*directives.Layer][]recheck{}, outlines: map[*render.Image]*outline{},
 		removals: map[*yamltree.Node]*removeTargets{}, configWarnings: map[configWarningID]configWarning{},
-		undone: map[undoneID]*undoneItem{}, listFiles: map[string][]*yamltree.Node{},
+		undone: map[undoneID]*undoneItem{}, listFiles: map[string][]*yamltree.Node{}, settlesTie: map[*source.File]bool{},
 	}
 	plan.Observe, plan.Inspect = chainHooks(plan.Observe, l.observeMerge), chainHooks(plan.Inspect, l.inspectConfig)
 	return l

@@ -103,6 +103,6 @@ func (l *Linter) checkMergeKey(e directives.Event, _ *facts) {
 		hasName := func(n *yamltree.Node) bool { return n.Get(name.Value) != nil }
 		has = has && (name.Kind == yamltree.List || slices.ContainsFunc(e.Before.Items, hasName))
 	})
-	l.recordEffect(has, render.CodeKeyNowhere, key, "no item of the list has this key, so nothing is merged",
+	l.recordEffect(has, render.CodeKeyNowhere, key, "no list item has this key, so nothing is merged",
 		"name a key that the items have, write `index: 0` to merge by position, or `$append` the items")
 }

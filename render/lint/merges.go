@@ -14,8 +14,12 @@ func (l *Linter) idleSet(e directives.Event, _ *facts) {
 	// Skip a `$set` that changes nothing only because the value is forced, or is removed later.
 	if e.Directive == directives.KeySet && e.Holds {
 		changes := e.Before == nil || !yamltree.Equal(e.Before, e.After) || !yamltree.Equal(e.Before, directives.Body(e.Node))
+		help := "remove this key, or write the value without `$set` to get an error if the two ever differ"
+		if e.Kind() != yamltree.Scalar { // without `$set`, its lists would be appended
+			help = "remove this key, since the cells inherit the same value"
+		}
 		l.recordEffect(changes, render.CodeIdleSet, directives.Visible(e.Node),
-			"this `$set` changes nothing: every cell already has the value", "write the value without `$set`, or remove it")
+			"this `$set` has no effect, because every cell already has this value", help)
 	}
 }
 
@@ -28,16 +32,25 @@ func (l *Linter) unorderedSet(p directives.Place, events []directives.Event) {
 		return
 	}
 	last, before := sets[len(sets)-1], sets[len(sets)-2]
-	wins, loses := directives.Visible(last.Node), directives.Visible(before.Node)
-	unordered := last.Layer != before.Layer && last.Layer.Rank == before.Layer.Rank
-	if !unordered || wins.Kind != yamltree.Scalar || loses.Kind != yamltree.Scalar || yamltree.SameScalar(wins, loses) {
+	if !isTie(before, last) {
+		if len(sets) > 2 && isTie(sets[len(sets)-3], before) { // last settles it, even with the value that wins anyway
+			l.effectOf(effectKey{render.CodeIdleSet, directives.Visible(last.Node).Span}).effective = true
+			l.settlesTie[last.Node.Root()] = true
+		}
 		return
 	}
-	d := warning(render.CodeUnorderedSet, "two fragments of equal rank set `"+p.Path()+"`",
-		"write the value into a more specific fragment, or `$set` it in one of the two only",
+	d := warning(render.CodeUnorderedSet, "two equally specific fragments set `"+p.Path()+"`",
+		"`$set` the value in a more specific fragment, or remove it from one of these two",
 		eventLabel(last, "wins"), eventLabel(before, "loses"))
-	d.Notes = []string{"neither is more specific, so the order of the axis values decides"}
+	d.Notes = []string{"neither is more specific, so the result depends on how their paths are ordered"}
 	l.report.Add(d)
+}
+
+// isTie reports whether a and b set different scalars in two fragments of equal rank.
+func isTie(a, b directives.Event) bool {
+	x, y := directives.Visible(a.Node), directives.Visible(b.Node)
+	return a.Layer != b.Layer && a.Layer.Rank == b.Layer.Rank &&
+		x.Kind == yamltree.Scalar && y.Kind == yamltree.Scalar && !yamltree.SameScalar(x, y)
 }
 
 // eventLabel returns a label at the value of e, with text and the reason why e's layer applies: "wins (edition=pro)".
@@ -64,9 +77,9 @@ func (l *Linter) defaultLost(p directives.Place, events []directives.Event) {
 		return
 	}
 	kind := events[lost].Kind()
-	help := "remove the `$default` to merge both, or `$set` the new value on purpose"
+	help := "remove the `$default` to merge both values, or use `$set` if you want to replace it"
 	if kind == yamltree.List {
-		help = "remove the `$default` to merge both lists, or `$replace` the list on purpose"
+		help = "remove the `$default` to merge both lists, or use `$replace` if you want to replace the list"
 	}
 	d := warning(render.CodeLostDefault, "the default "+kind.String()+" at `"+p.Path()+"` is replaced, not merged", help,
 		eventLabel(events[winner], "replaces it"), eventLabel(events[lost], "the default"))
@@ -83,7 +96,7 @@ func (l *Linter) checkForcedOverride(p directives.Place, events []directives.Eve
 	var forced []value
 	for _, e := range events {
 		for i := 0; e.Directive != "" && i < len(forced); i++ {
-			d := warning(render.CodeKeptForce, "`"+forced[i].path+"` keeps its forced value",
+			d := warning(render.CodeKeptForce, "`"+forced[i].path+"` cannot be overridden, because it has `$force`",
 				"remove the `$force`, or remove this value", eventLabel(e, "has no effect"), forced[i].at)
 			d.Path = forced[i].path
 			l.report.Add(d)

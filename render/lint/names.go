@@ -24,8 +24,8 @@ func (l *Linter) namesInKeys(img *render.Image) {
 			for _, name := range template.Names(e.Key.Name) {
 				if defined[name] != nil || slices.Contains(known, name) ||
 					e.Value.Via != nil && e.Value.Via.Params.Get(name) != nil {
-					l.report.Add(warning(render.CodeUnfilledName, "`${"+name+"}` in a key is not filled in",
-						"write the key out, in a fragment for each value", labelAt(n, e.Key.Span)))
+					l.report.Add(warning(render.CodeUnfilledName, "`${"+name+"}` is not substituted in a key",
+						"write the literal key in a fragment for each axis value", labelAt(n, e.Key.Span)))
 				}
 			}
 		}
@@ -96,7 +96,8 @@ func (l *Linter) warnCapturedVar(script *yamltree.Node, name string, offset int,
 	}
 	at += script.Span.Start + offset
 	definition.Text = "the variable of the script"
-	l.report.Add(warning(render.CodeCapturedName, "tailor fills in `"+use+"`, but the script has its own `"+name+"`",
+	l.report.Add(warning(render.CodeCapturedName,
+		"tailor substitutes `"+use+"`, but the script has its own variable `"+name+"`",
 		"write `$"+use+"` to leave it to the shell, or rename the variable",
 		labelAt(script, script.Span.File.Span(at, at+len(use))), definition))
 }

@@ -157,7 +157,7 @@ func pastTense(verb string) string { return strings.TrimSuffix(verb, "e") + "ed"
 func (u *undoneItem) help(items []string) string {
 	key := u.pair.Second
 	if u.winner.item != u.winner.name {
-		return "take `" + u.winner.name.Value + "` out of `" + u.winner.item.Value + "`, and `" + key +
+		return "remove `" + u.winner.name.Value + "` from `" + u.winner.item.Value + "`, and `" + key +
 			"` it only in the cells that need it"
 	}
 	const maxQuotedItems = 5
@@ -165,7 +165,10 @@ func (u *undoneItem) help(items []string) string {
 	isIncluded := func(n *yamltree.Node) bool { return n.Span.File != u.parent.Span.File }
 	switch {
 	case existing == nil:
-		return "add `" + key + ": { " + removal + " }` beside `" + u.pair.First + "`"
+		return "add `" + key + ": { " + removal + " }` next to `" + u.pair.First + "`"
+	case existing.Get(directives.KeyRemove) != nil:
+		return "the `$remove` of `" + key + "` in this file must match the inherited item as it is written, and " +
+			"cannot remove one that has `$force`"
 	case isEdit(existing):
 		return "add `" + removal + "` to the directives of `" + key + "` in this file"
 	case len(existing.Items) > maxQuotedItems || slices.ContainsFunc(existing.Items, isIncluded):

@@ -83,3 +83,21 @@ func (o *outline) fromOtherFile(path yamltree.Path, n *yamltree.Node) *yamltree.
 	}
 	return nil
 }
+
+// findItem returns an item that another file adds to the list at path, and that removal, an item of `$remove`, matches.
+// It returns nil if there is none.
+func (o *outline) findItem(path yamltree.Path, removal *yamltree.Node) *yamltree.Node {
+	for _, v := range o.values[path.String()] {
+		if v.Span.File == removal.Span.File {
+			continue
+		}
+		added := v.List()
+		for _, name := range []string{directives.KeyAppend, directives.KeyPrepend, directives.KeyUnion, directives.KeyReplace} {
+			added = slices.Concat(added, v.Get(name).List())
+		}
+		if at := directives.NewFinder(added).Find(removal); len(at) > 0 {
+			return added[at[0]]
+		}
+	}
+	return nil
+}

@@ -157,8 +157,8 @@ func unusedParam(name string, spans []source.Span, similar string) diag.Diagnost
 		labels[i] = diag.Label{Span: at, Text: "and here"}
 	}
 	labels[0].Text = ""
-	d := warning(render.CodeUnusedParam, "nothing uses the param `"+name+"`",
-		"write `${"+name+"}` where it belongs, or remove it", labels...)
+	d := warning(render.CodeUnusedParam, "the param `"+name+"` is not used by any config or setting",
+		"use it as `${"+name+"}`, or remove it", labels...)
 	if similar != "" && diag.Fold(similar) == diag.Fold(name) {
 		d.Severity, d.Help = diag.Error, "did you mean `"+similar+"`?"
 	} else {

@@ -56,7 +56,8 @@ func hadTemplate(n *yamltree.Node) bool { return template.Is(n.Span.Text()) }
 
 // warnAfterFill records a [render.CodeAfterFill] warning. It appends "once `${...}` is filled in" to message.
 func (f *rechecker) warnAfterFill(message, help string, labels ...diag.Label) {
-	f.warnings = append(f.warnings, warning(render.CodeAfterFill, message+" once `${...}` is filled in", help, labels...))
+	f.warnings = append(f.warnings, warning(render.CodeAfterFill,
+		message+" after `${...}` is substituted", help, labels...))
 }
 
 // checkDuplicates warns of items of list that differed at keys during the merge, but are equal there once `${...}` is
@@ -80,7 +81,7 @@ func (f *rechecker) checkDuplicates(list *yamltree.Node, keys []string, rechecks
 			first, item = item, first
 		}
 		if compared()[item.Span] && (hadTemplate(item) || hadTemplate(first)) {
-			f.warnAfterFill(message, "write both in the same way: items are compared before names are filled in",
+			f.warnAfterFill(message, "write both in the same way, because items are compared before `${...}` is substituted",
 				item.Label(""), first.Label("the other item"))
 		}
 	}
@@ -125,8 +126,8 @@ func (f *rechecker) checkRemoved(c recheck, removal, list *yamltree.Node, finder
 	for _, at := range finder.Find(filledIn) {
 		if item := list.Items[at]; f.layerIndex[item.Root()] < c.layer && (hadTemplate(item) || hadTemplate(removal)) {
 			f.warnAfterFill("the list still has this item",
-				"write it as the list has it: items are compared before names are filled in",
-				removal.Label(""), item.Label("this one stays"))
+				"write it exactly as in the list, because items are compared before `${...}` is substituted",
+				removal.Label(""), item.Label("this one is not removed"))
 			return
 		}
 	}
@@ -142,7 +143,7 @@ func (f *rechecker) checkSorted(list *yamltree.Node, c recheck) {
 		}
 		if last != nil && last.Value > item.Value && (hadTemplate(last) || hadTemplate(item)) {
 			f.warnAfterFill("the list is not sorted",
-				"write the items without names, in a fragment for each value, or remove `$sort`",
+				"write the items without `${...}`, in a fragment for each axis value, or remove `$sort`",
 				c.node.Get(directives.KeySort).Label(""), last.Label("comes first"), item.Label("belongs before it"))
 			return
 		}
@@ -165,7 +166,7 @@ func (f *rechecker) checkLeftEmpty(n *yamltree.Node, rechecks []recheck) {
 	}
 	if unset != nil {
 		f.warnings = append(f.warnings, warning(render.CodeLeftEmpty,
-			"this `$unset` leaves the empty map `config."+rechecks[0].state.pattern.String()+"`",
+			"this `$unset` leaves `config."+rechecks[0].state.pattern.String()+"` as an empty map",
 			"`$unset` the whole map, or move this to a fragment for the cells in which the map has other keys",
 			unset.Label("")))
 	}

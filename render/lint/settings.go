@@ -89,7 +89,7 @@ func (l *Linter) idlePolicyWarning(o *outline, p directives.Policy) (_ diag.Diag
 	}
 	guess := diag.Suggest(cmp.Or(meant, p.At.String()), l.withinSuggestionBudget(fitting), "")
 	return diag.Warn(render.CodeIdlePolicy, p.Span,
-		"this policy applies to nothing: no file has a "+kind+" at `"+p.At.String()+"`",
+		"this policy has no effect, because no file has a "+kind+" at `"+p.At.String()+"`",
 		cmp.Or(guess, "correct the pattern, or remove the policy")), guess != ""
 }
 
@@ -150,8 +150,8 @@ func (l *Linter) namesInSettings() {
 	}
 	for _, n := range paths {
 		if n.Has(yamltree.HasTemplate) {
-			l.report.Add(warning(render.CodeUnfilledName, "`${...}` is not filled in here",
-				"write the path out: it is the same for all cells", n.Label("")))
+			l.report.Add(warning(render.CodeUnfilledName, "`${...}` is not substituted here",
+				"write the literal path, since it is the same for all cells", n.Label("")))
 		}
 	}
 }

@@ -48,7 +48,7 @@ func labelAt(n *yamltree.Node, at source.Span) diag.Label {
 // before it, as in `{ options: ro,nodev }`.
 func (l *Linter) splitValue(n *yamltree.Node, i int) {
 	e := n.Entries[i]
-	help := "write `" + e.Key.Name + ": VALUE`, or `[ ]` around a list, or quotes around a text"
+	help := "write `" + e.Key.Name + ": VALUE`, or put `[ ]` around a list, or quotes around a string"
 	if first := n.Entries[max(i-1, 0)].Value; i > 0 && first.Kind == yamltree.Scalar && first.Style == yamltree.Plain &&
 		first.Span.File == e.Key.Span.File && first.Span.End < e.Key.Span.Start {
 		whole := first.Span
@@ -69,7 +69,7 @@ func (l *Linter) splitItem(a, b *yamltree.Node) {
 		return
 	}
 	whole := a.Span.File.Span(a.Span.Start, b.Span.End)
-	l.report.Add(warning(render.CodeSplitValue, "the comma makes two items of `"+whole.Text()+"`",
+	l.report.Add(warning(render.CodeSplitValue, "the comma splits `"+whole.Text()+"` into two items",
 		"quote the item, or put a space after the comma if you mean two", labelAt(a, whole)))
 }
 
@@ -78,8 +78,8 @@ func (l *Linter) editInItem(item *yamltree.Node) {
 	isEdit := func(d directives.Directive) bool { return d.EditsList() && item.Get(d.Name) != nil }
 	if directives.IsDirective(item) && slices.ContainsFunc(directives.Table(), isEdit) {
 		key := item.Entries[0].Key
-		l.report.Add(warning(render.CodeEditInItem, "`"+key.Name+"` in an item makes a list inside the list",
-			"to edit the list itself, write one map in its place, as in `{ $remove: [old], $append: [new] }`",
+		l.report.Add(warning(render.CodeEditInItem, "`"+key.Name+"` in a list item creates a nested list",
+			"to edit the list itself, replace it with a map of directives, as in `{ $remove: [old], $append: [new] }`",
 			labelAt(item, key.Span)))
 	}
 }

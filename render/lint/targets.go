@@ -23,6 +23,7 @@ func (l *Linter) checkTargets(img *render.Image) {
 			case len(s.path) > 1 && s.path[0].Key == "params" && !used[s.path[1].Key]: // an unused param has its own warning
 			default:
 				warned = cmp.Or(l.checkTarget(img, s), warned)
+				l.addedElsewhere(img, s)
 			}
 		})
 	}
@@ -86,8 +87,8 @@ func (l *Linter) checkShadowedEdit(s docValue) bool {
 		return false
 	}
 	l.deferWarning(warning(render.CodeNoTarget,
-		"this `"+s.node.Entries[0].Key.Name+"` meets nothing: the items from "+l.shadowedSource(s)+
-			" are replaced, not edited",
+		"`"+s.node.Entries[0].Key.Name+"` has no inherited list to edit: the items from "+l.shadowedSource(s)+
+			" are replaced, not merged",
 		"write a plain list with all the items that you want", s.node.Label("")))
 	return true
 }
@@ -105,11 +106,16 @@ func (l *Linter) hasUnknownMergeKey(n *yamltree.Node) bool {
 // message.
 func noTargetWarning(s docValue, why string) diag.Diagnostic {
 	if directives.IsUnset(s.node) {
-		return warning(render.CodeIdleUnset, "this `$unset` removes nothing: "+why,
-			"write the key where the inherited value has it, or remove it", s.node.Label(""))
+		return warning(render.CodeIdleUnset, "`$unset` has nothing to remove: "+why,
+			"move it to the path of the inherited key, or remove it", s.node.Label(""))
 	}
-	return warning(render.CodeNoTarget, "this `"+s.node.Entries[0].Key.Name+"` meets nothing: "+why,
-		"write it where the inherited value is, or remove it", s.node.Label(""))
+	verb := "edit"
+	if directives.Displaces(s.node) || s.node.Get(directives.KeyForce) != nil {
+		verb = "override"
+	}
+	return warning(render.CodeNoTarget,
+		"`"+s.node.Entries[0].Key.Name+"` has no inherited value to "+verb+": "+why,
+		"move it to the path of the inherited value, or remove it", s.node.Label(""))
 }
 
 // checkNoTarget defers a warning about s, a directive without an inherited value, and reports whether it did so. A
@@ -127,7 +133,7 @@ func (l *Linter) checkNoTarget(img *render.Image, s docValue) bool {
 	} else if meant := l.suggestPath(img, s, !bringsValue); meant != "" {
 		d.Help = "did you mean `" + meant + "`?"
 		if bringsValue {
-			d.Help += " A new value needs no directive"
+			d.Help += " For a new value, remove the directive"
 		}
 	} else if bringsValue {
 		return false
@@ -157,7 +163,7 @@ func (l *Linter) suggestPath(img *render.Image, s docValue, loosely bool) string
 func (l *Linter) explainRemove(img *render.Image, s docValue, inNewItem bool) {
 	var notes []string
 	if inNewItem {
-		notes = []string{"the item around it is added as a new one: `$merge` changes an inherited item"}
+		notes = []string{"the enclosing item is appended as a new one; use `$merge` to change an inherited item"}
 	} else if l.outlineOf(img).fromOtherFile(s.path, s.node) == nil {
 		notes = didYouMeanNotes(l.suggestPath(img, s, true))
 	}
@@ -166,6 +172,23 @@ func (l *Linter) explainRemove(img *render.Image, s docValue, inNewItem bool) {
 			d := *e.warning
 			d.Notes = notes
 			l.deferWarning(d)
+		}
+	}
+}
+
+// addedElsewhere adds the cause to the warning about each item of a `$remove` that another file of img does add, but
+// later in the merge order or only in other cells.
+func (l *Linter) addedElsewhere(img *render.Image, s docValue) {
+	for _, item := range s.node.Get(directives.KeyRemove).List() {
+		e := l.effects[effectKey{render.CodeRemoveUnmatched, item.Span}]
+		if !e.isIdle() || e.warning.Severity == diag.Error || len(e.warning.Labels) > 1 {
+			continue
+		}
+		if added := l.outlineOf(img).findItem(s.path, item); added != nil {
+			e.warning.Labels = append(e.warning.Labels, added.Label("added here, but later in the merge or in other cells"))
+			e.warning.Notes = nil
+			e.warning.Help = "`$remove` only sees the items of earlier files, so move it to a fragment that is merged " +
+				"after this one; `tailor explain` shows the order"
 		}
 	}
 }

@@ -18,7 +18,7 @@ import (
 const tempPrefix = bundle.Reserved + "tmp-"
 
 // errConcurrentChange is the error about a file that changed after Compare looked at it.
-var errConcurrentChange = errors.New("another process changed it meanwhile")
+var errConcurrentChange = errors.New("another process changed it while tailor was running")
 
 // writeAtomically calls fill to write a temporary file in dir, and renames it to name. If sync is set, the file is
 // flushed to the disk first.

@@ -30,12 +30,12 @@ func (c *comparison) markEdited(ch *Change, k *Case) {
 	case k.State == Unrecorded:
 		what = "may have been edited"
 	}
-	help := "to keep the edit, put the copy back and run `tailor absorb`"
+	help := "to keep the edit, restore the backup and run `tailor absorb`"
 	if k.State != FileEdited {
 		help = "to keep the edit, make it again and run `tailor absorb`"
 	}
 	c.warn(render.CodeEdited, ch.Path,
-		what+": exporting overwrites it, and keeps a copy as `"+CopyPath(c.want.Dir, ch.Path, k.Text)+"`", help)
+		what+"; exporting overwrites it, and keeps a backup as `"+CopyPath(c.want.Dir, ch.Path, k.Text)+"`", help)
 }
 
 // CopyPath returns the path below dir for a backup of the file name with content. It ends in a hash of content, so that

@@ -63,8 +63,8 @@ func (c *comparison) keepsExistingFile(ch *Change, existing existingFile, same b
 		return true
 	}
 	if !c.want.Force {
-		c.warn(render.CodeNotReplaced, ch.Path, "stays, because tailor did not write it: images get it, not the file in "+
-			"the workspace", "remove it, or replace it with `--force`")
+		c.warn(render.CodeNotReplaced, ch.Path, "was not overwritten, because tailor did not write it; builds will use it "+
+			"instead of the file in the workspace", "remove it, or replace it with `--force`")
 	}
 	return !c.want.Force
 }
@@ -109,11 +109,11 @@ func (c *comparison) setDifferingStatus(ch *Change) {
 		ch.Status = Foreign
 	case ch.asset != nil:
 		ch.Status = Edited
-		c.warn(render.CodeEdited, ch.Path, overwriteWarning, "make the change in the file that it is a copy of")
+		c.warn(render.CodeEdited, ch.Path, overwriteWarning, "make the change in the original file in the workspace")
 	default:
 		ch.Status = Edited
 		c.warn(render.CodeEdited, ch.Path, overwriteWarning, "make the change in `image.yaml` or a fragment")
 	}
 }
 
-const overwriteWarning = "was edited: rendering overwrites it"
+const overwriteWarning = "was edited; rendering overwrites it"

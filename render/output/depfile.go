@@ -27,17 +27,17 @@ func CheckDepfile(name, stamp string) *diag.Diagnostic {
 	old, err := os.ReadFile(name)
 	switch {
 	case !isMakeSafe(stamp):
-		return depfileFault(stamp, "make and ninja cannot read the name `"+diag.Clean(stamp)+"`",
+		return depfileFault(stamp, "make and ninja cannot parse the file name `"+diag.Clean(stamp)+"`",
 			"give `--stamp` a name of letters, digits, dots and dashes")
 	case name == "":
 	case filepath.Clean(name) == filepath.Clean(stamp):
-		return depfileFault(name, "the dependency file and the stamp are one file, `"+name+"`", "give each a name of its own")
+		return depfileFault(name, "`--depfile` and `--stamp` are the same file, `"+name+"`", "give them different names")
 	case err != nil && !errors.Is(err, fs.ErrNotExist):
 		return writeFault(filepath.Dir(name), filepath.Base(name), err)
 	case len(old) == 0 && filepath.Ext(name) != ".yaml":
 	case err == nil && !strings.HasPrefix(string(old), escapeMake(stamp)+":"):
 		return depfileFault(name, "`"+name+"` exists, and is not a dependency file for `"+stamp+"`",
-			"give `--depfile` another name, or remove the file")
+			"give `--depfile` another name")
 	}
 	return nil
 }

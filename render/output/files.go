@@ -71,8 +71,9 @@ func Page(name string, content []byte) error { return PrivatePage(name, content,
 func PrivatePage(name string, content []byte, withheld fs.FileMode) error {
 	info, err := os.Lstat(name)
 	if err == nil && !render.InGit(render.WithoutLinks(name)) && (!info.Mode().IsRegular() || !isGeneratedPage(name)) {
-		d := pathFault(CodeInTheWay, filepath.Dir(name), filepath.Base(name), "`"+name+"` is not a page that tailor wrote",
-			"remove it, or choose another name with `--output`")
+		d := pathFault(CodeInTheWay, filepath.Dir(name), filepath.Base(name),
+			"`"+name+"` already exists, and is not a report that tailor wrote",
+			"choose another name with `--output`")
 		return &d
 	}
 	return replaceFile(name, content, withheld)

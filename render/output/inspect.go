@@ -30,13 +30,13 @@ type existingFile struct {
 }
 
 var (
-	errIsDir      = errors.New("a directory has this name")
-	errIsFile     = errors.New("a file has this name")
+	errIsDir      = errors.New("a directory with this name exists")
+	errIsFile     = errors.New("a file with this name exists")
 	errIsSource   = errors.New("it is a source file of the workspace")
 	errIsGit      = errors.New("git keeps its own files there")
 	errLongName   = fmt.Errorf("its name is longer than %d bytes", maxName)
-	errIsLink     = errors.New("a symbolic link has this name")
-	errNotRegular = errors.New("something that is not a regular file has this name")
+	errIsLink     = errors.New("a symbolic link with this name exists")
+	errNotRegular = errors.New("something with this name exists that is not a regular file")
 )
 
 // maxName is the longest file name in bytes that file systems accept.

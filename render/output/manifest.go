@@ -115,9 +115,9 @@ func (c *comparison) checkPreviousManifest(err error) {
 	switch later, _ := errors.AsType[*bundle.VersionError](err); {
 	case later != nil:
 		c.faults = append(c.faults, pathFault(CodeLater, dir, bundle.ManifestName,
-			fmt.Sprintf("%s has version %d, and this tailor reads up to version %d",
+			fmt.Sprintf("%s has version %d, but this tailor only supports up to version %d",
 				name, later.Version, bundle.ManifestVersion),
-			"a later release wrote it: upgrade tailor, or choose another directory with `--output-dir`"))
+			"a newer release wrote it, so upgrade tailor, or choose another directory with `--output-dir`"))
 	case errors.Is(err, bundle.ErrDamaged):
 		c.faults = append(c.faults, c.damagedManifestFault(name))
 	case err != nil:
@@ -125,7 +125,7 @@ func (c *comparison) checkPreviousManifest(err error) {
 	case owner != "" && owner != c.want.Command:
 		c.faults = append(c.faults, pathFault(CodeOtherCommand, dir, ".",
 			"`tailor "+c.want.Command+"` cannot write to `"+filepath.Join(dir, ".")+"`, which belongs to `tailor "+owner+"`",
-			"set `"+c.want.Command+".outputDir` in tailor.yaml, or `--output-dir`, to another directory than `"+
+			"set `"+c.want.Command+".outputDir` in tailor.yaml, or `--output-dir`, to a different directory than `"+
 				owner+".outputDir`"))
 	}
 }
@@ -134,7 +134,7 @@ func (c *comparison) checkPreviousManifest(err error) {
 // `--force`, which would also discard the edits of all configs.
 func (c *comparison) damagedManifestFault(name string) diag.Diagnostic {
 	what := " has a merge conflict"
-	help := "run `tailor render --force`, which writes it anew and overwrites files that differ"
+	help := "run `tailor render --force`, which recreates it and overwrites files that differ"
 	if source.New("", c.prevText()).Conflict().IsZero() {
 		what, help = " is not a valid manifest", "restore it, or "+help
 	}

@@ -108,9 +108,9 @@ func (s Status) String() string {
 // writeFault returns the [CodeWrite] fault for err, a failure to write the file name in dir.
 func writeFault(dir, name string, err error) *diag.Diagnostic {
 	d := pathFault(CodeWrite, dir, name, "cannot write `"+filepath.Join(dir, name)+"`: "+writeErrorReason(dir, name, err),
-		"free some space, or make it writable, and run tailor again; no file is half written")
+		diag.WriteHelp(err)+"; no file was left half written")
 	if errors.Is(err, errConcurrentChange) {
-		d.Help = "tailor left it as it is: move it away if it is yours, and run tailor again"
+		d.Help = "it was not overwritten; move it away if you want to keep it, and run tailor again"
 	}
 	return &d
 }
@@ -130,7 +130,7 @@ func blockedPathFault(dir, name string, err error) diag.Diagnostic {
 func writeErrorReason(dir, name string, err error) string {
 	at := filepath.Join(dir, name)
 	if _, linkErr := os.Readlink(at); linkErr == nil && errors.Is(err, fs.ErrExist) {
-		return "it is a symbolic link that leads nowhere"
+		return "it is a broken symbolic link"
 	}
 	for ; errors.Is(err, syscall.ENOTDIR) && at != filepath.Dir(at); at = filepath.Dir(at) {
 		if info, err := os.Stat(at); err == nil && !info.IsDir() {
@@ -165,7 +165,7 @@ func (c *Changes) Diffs(w *bufio.Writer) (differs bool, err error) {
 		case ch.Status == Unchanged:
 			continue
 		case ch.Status == EditedStale:
-			remark = " (edited: it would stay)"
+			remark = " (edited, so it would not be deleted)"
 		case ch.modeOnly:
 			remark = " (permissions)"
 		case ch.Image != "":

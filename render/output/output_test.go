@@ -110,8 +110,8 @@ func TestCompareObstacles(t *testing.T) {
 			"directories in place of files",
 			[]string{"parent/out/a/one.yaml/x", "parent/out/b/two.yaml/x"}, nil,
 			[]string{
-				"T0703 cannot write `OUT/a/one.yaml`: a directory has this name",
-				"T0703 cannot write `OUT/b/two.yaml`: a directory has this name",
+				"T0703 cannot write `OUT/a/one.yaml`: a directory with this name exists",
+				"T0703 cannot write `OUT/b/two.yaml`: a directory with this name exists",
 			},
 		},
 		{
@@ -123,24 +123,24 @@ func TestCompareObstacles(t *testing.T) {
 			"a link in place of a file, to a file with the same text",
 			[]string{"parent/out/other", "parent/out/a/x"},
 			[][2]string{{"parent/out/a/one.yaml", "../other"}},
-			[]string{"T0703 cannot write `OUT/a/one.yaml`: a symbolic link has this name"},
+			[]string{"T0703 cannot write `OUT/a/one.yaml`: a symbolic link with this name exists"},
 		},
 		{
 			"a link that leads outside",
 			[]string{"parent/elsewhere/x", "parent/out/x"},
 			[][2]string{{"parent/out/a", "../elsewhere"}},
-			[]string{"T0703 cannot write `OUT/a/one.yaml`: a symbolic link leads outside"},
+			[]string{"T0703 cannot write `OUT/a/one.yaml`: a symbolic link points outside the directory"},
 		},
 		{
 			"a directory in place of the manifest",
 			[]string{"parent/out/.tailor-manifest.json/x"}, nil,
-			[]string{"T0703 cannot write `OUT/.tailor-manifest.json`: something that is not a regular file has this name"},
+			[]string{"T0703 cannot write `OUT/.tailor-manifest.json`: something with this name exists that is not a regular file"},
 		},
 		{
 			"a link in place of the manifest",
 			[]string{"parent/out/x"},
 			[][2]string{{"parent/out/.tailor-manifest.json", "x"}},
-			[]string{"T0703 cannot write `OUT/.tailor-manifest.json`: something that is not a regular file has this name"},
+			[]string{"T0703 cannot write `OUT/.tailor-manifest.json`: something with this name exists that is not a regular file"},
 		},
 	}
 	for _, tt := range tests {
@@ -291,7 +291,7 @@ func TestMeanwhile(t *testing.T) {
 		name := filepath.Join(dir, tt.name)
 		tt.do(name)
 		err := changes.Apply(t.Context(), nil)
-		message := "T0702: cannot write `" + name + "`: another process changed it meanwhile"
+		message := "T0702: cannot write `" + name + "`: another process changed it while tailor was running"
 		if err == nil || err.Error() != message {
 			t.Errorf("%s: %v, want %s", tt.name, err, message)
 		}
@@ -349,7 +349,7 @@ func TestNewDirectory(t *testing.T) {
 	changes, _ := output.Compare(want)
 	mine := filepath.Join(dir, "new", "mine")
 	err := changes.Apply(t.Context(), func(int, int) { put(t, mine, "mine") })
-	message := "T0702: cannot write `" + filepath.Dir(mine) + "`: another process changed it meanwhile"
+	message := "T0702: cannot write `" + filepath.Dir(mine) + "`: another process changed it while tailor was running"
 	if err == nil || err.Error() != message {
 		t.Errorf("%v, want %s", err, message)
 	}

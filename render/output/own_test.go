@@ -58,7 +58,7 @@ func TestEdited(t *testing.T) {
 	if diff := cmp.Diff([]string{"edited one.yaml"}, done); diff != "" {
 		t.Error(diff)
 	}
-	if diff := cmp.Diff([]string{"T0810 `OUT/one.yaml` was edited: rendering overwrites it"}, messages); diff != "" {
+	if diff := cmp.Diff([]string{"T0810 `OUT/one.yaml` was edited; rendering overwrites it"}, messages); diff != "" {
 		t.Error(diff)
 	}
 	holds(t, dir, map[string]string{"one.yaml": "one: 1\n", "two.yaml": "new: 2\n"})
@@ -90,7 +90,7 @@ func TestPrune(t *testing.T) {
 	if diff := cmp.Diff(want, done); diff != "" {
 		t.Error(diff)
 	}
-	if diff := cmp.Diff([]string{"T0811 `OUT/b/two.yaml` is no longer rendered, but was edited: it stays"}, messages); diff != "" {
+	if diff := cmp.Diff([]string{"T0811 `OUT/b/two.yaml` is obsolete, but was not deleted because you edited it"}, messages); diff != "" {
 		t.Error(diff)
 	}
 	holds(t, dir, map[string]string{"a/one.yaml": "one: 1\n", "b/d/mine.txt": "mine", "b/two.yaml": "edited: 2\n"})

@@ -114,9 +114,9 @@ func TestFileForDirectory(t *testing.T) {
 	put(t, filepath.Join(dir, "b"), "edited")
 	_, messages := apply(t, full(dir, file("a", "a: 1\n"), file("b/e", "e: 1\n")))
 	want := []string{
-		"T0703 cannot write `OUT/a`: a directory has this name",
+		"T0703 cannot write `OUT/a`: a directory with this name exists",
 		"T0703 cannot write `OUT/b/e`: `OUT/b` is not a directory",
-		"T0811 `OUT/b` is no longer rendered, but was edited: it stays",
+		"T0811 `OUT/b` is obsolete, but was not deleted because you edited it",
 	}
 	if diff := cmp.Diff(want, messages); diff != "" {
 		t.Error(diff)

@@ -142,8 +142,8 @@ func (c *comparison) staleChange(e bundle.Entry) *Change {
 		return nil // the directory is removed with its last file
 	case !c.isUnedited(e, existing):
 		ch.Status = EditedStale
-		c.warn(render.CodeEditedStale, e.Path, "is no longer rendered, but was edited: it stays",
-			"remove it yourself when nobody needs it")
+		c.warn(render.CodeEditedStale, e.Path, "is obsolete, but was not deleted because you edited it",
+			"delete it if you no longer need it")
 	default:
 		isHandWritten := c.committed && e.Old != "" && existing.sum != e.SHA256
 		ch.backUp = slices.Contains(c.toBackUp, e.Path) || c.manifestOnly && isHandWritten

@@ -116,7 +116,7 @@ func copyMode(mode fs.FileMode) fs.FileMode {
 
 var (
 	errChangedDuringCopy = errors.New("it changed while it was copied")
-	errSetIDOwner        = errors.New("it has set-id bits, and the copy cannot have its owner and group")
+	errSetIDOwner        = errors.New("it has setuid or setgid bits, and the copy cannot have the same owner and group")
 )
 
 // copyAsset copies the content and the mode of a from assets. It fails if the content does not have the hash a.Sum, or

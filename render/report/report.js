@@ -11,7 +11,7 @@ const sources = new Map(data.files.map((file) => [file.path, file.text.split("\n
 const views = { differences: "Differences", config: "Configs", fragments: "Fragments" };
 if (data.from) views.changes = `Changes ${data.changes.length}`;
 const hints = {
-  differences: "Choose a value to see which lines make it what it is.",
+  differences: "Choose a value to see the lines that set it.",
   config: "Choose a line to see where it comes from.",
   fragments: "A number says how many lines come from the file. Choose it to read the file.",
 };
@@ -161,8 +161,28 @@ function changedCells({ changes }, path) {
   return new Set(changes.filter(isIn).flatMap((change) => change.cells));
 }
 
+/**
+ * Returns a label for each of texts that is short enough for a cell of the grid. Of a long text it keeps the part
+ * around its first difference from the most similar other text, so that no two values of a row read the same.
+ * @param {string[]} texts the distinct values of a row
+ * @returns {Map<string, string>}
+ */
+function abbreviate(texts) {
+  const maxLength = 40, context = 10;
+  const sorted = texts.toSorted().map((text) => [...text]); // the most similar text is a neighbor
+  return new Map(sorted.map((letters, i) => {
+    /** @param {string[]} other */
+    const commonWith = (other = []) => [...letters, ""].findIndex((letter, k) => letter !== other[k]);
+    const common = Math.max(commonWith(sorted[i - 1]), commonWith(sorted[i + 1]));
+    const from = common < maxLength - context ? 0 : Math.max(0, Math.min(common - context, letters.length - maxLength));
+    const to = from + maxLength;
+    const label = (from > 0 ? "…" : "") + letters.slice(from, to).join("") + (to < letters.length ? "…" : "");
+    return [letters.join(""), label];
+  }));
+}
+
 // gridCell returns what a row has in a column: the value, or how many cells have it, or how many values there are.
-function gridCell(row, column, colors) {
+function gridCell(row, column, colors, labels) {
   const byText = Map.groupBy(column.cells, (cell) => row.values[row.cells[cell.index]].text);
   const [text, ...others] = [...byText.keys()].filter((candidate) => candidate !== "");
   const color = `v${colors.indexOf(text) % 6}`;
@@ -176,7 +196,7 @@ function gridCell(row, column, colors) {
     return some ? cell("some.v0", `${range} in ${some}`) : cell("v0", range);
   }
   if (others.length > 0) return cell("some.v4", `${others.length + 1} values`);
-  return some ? cell(`some.${color}`, some) : cell(color, text);
+  return some ? cell(`some.${color}`, some) : cell(color, labels.get(text));
 }
 
 // pathHead returns a path with its telling part first, such as `frr` and `os.packages.install`.
@@ -187,10 +207,11 @@ function pathHead({ path, name }) {
 
 function gridRow(row, columns, axes, changed = new Set()) {
   const colors = [...new Set(row.values.map((value) => value.text))].filter((text) => text !== "");
+  const labels = abbreviate(colors);
   const head = row.lines ? [make("b", {}, row.path), make("span", {}, row.note)] : pathHead(row);
   const cells = columns.map((column, i) => {
     const blank = column.axis !== undefined && axes.length > 0 && !axes.includes(column.axis);
-    const cell = blank ? make("td") : gridCell(row, column, colors);
+    const cell = blank ? make("td") : gridCell(row, column, colors, labels);
     cell.classList.toggle("first", startsGroup(columns, i));
     if (!blank && column.cells.some((one) => changed.has(one.index))) {
       cell.classList.add("changed");
@@ -219,7 +240,7 @@ function sectionsOf(now, rows) {
     const changed = changedCells(image, row.path);
     if (now.changed && !cells.some((cell) => changed.has(cell.index))) continue;
     const names = axes.map((i) => image.axes[i].name).join(", ").replace(/, ([^,]*)$/, " and $1");
-    let title = row.filled ? "only the names that are filled in differ" : `decided by ${names}`;
+    let title = row.filled ? "differ only through ${...}" : `decided by ${names}`;
     if (axes.length === 0) title = `the same in all ${cells.length} configs`;
     const order = axes.length * (row.filled ? 1e9 : 1e6) + axes.reduce((sum, axis) => sum * 10 + axis, 0);
     if (!sections.has(title)) sections.set(title, { title, order, folded: row.filled || order === 0, rows: [] });
@@ -256,7 +277,7 @@ function setWidths(table) {
     if (cells[0]?.matches("td")) lengths.forEach((length, i) => { texts[i] = Math.max(texts[i], length); });
   }
   const isNarrow = share < 45; // pixels
-  const width = (head, i) => Math.max(head * 9, Math.min(texts[i], 13) * 7.5) + 16;
+  const width = (head, i) => Math.max(head * 9, Math.min(texts[i], 15) * 7.5) + 16;
   const widths = isNarrow ? [260, ...heads.map(() => share)] : [370, ...heads.map(width)];
   const sum = widths.reduce((a, b) => a + b);
   table.style.width = `${Math.min(sum, sum * 0.85 < room - 370 ? room - 370 : room)}px`; // 370 for the explanation

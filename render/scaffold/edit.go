@@ -78,8 +78,8 @@ func (e *Edit) After() (string, []diag.Diagnostic) {
 	text := strings.TrimLeft(file.Line(line), " ")
 	end := file.Offset(line, 1) + len(file.Line(line))
 	d := diag.New(CodeUneditable, file.Span(end-len(text), end),
-		"`tailor add` cannot edit this without changing something else", "write "+e.byHand+" yourself")
-	d.Notes = []string{"an alias repeats it, or it has a form that `tailor` does not edit"}
+		"`tailor add` cannot edit this without changing something else", "manually write "+e.byHand)
+	d.Notes = []string{"an alias refers to it, or it uses YAML syntax that tailor cannot edit"}
 	return "", []diag.Diagnostic{d}
 }
 

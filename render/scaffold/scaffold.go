@@ -54,8 +54,8 @@ type File struct {
 // with a reason.
 func Workspace(template, name string) (files, schemas []File, next [][]string) {
 	next = [][]string{
-		{"tailor render", "write every config below out/"},
-		{"tailor add axis edition home pro", "make two configs of it, one for each edition"},
+		{"tailor render", "write every config to out/"},
+		{"tailor add axis edition home pro", "turn it into two configs, one for each edition"},
 	}
 	files, kinds := []File{file("tailor.yaml", "tailor.yaml", name)}, schema.Names
 	switch template {
@@ -107,7 +107,7 @@ func Text(to, text string) File {
 func file(template, to, name string) File {
 	kind := strings.TrimSuffix(path.Base(to), ".yaml")
 	switch {
-	case layout.IsFragment(to):
+	case path.Base(template) == "fragment.yaml", layout.IsFragment(template): // not to: an image may be named `by-pass`
 		kind = "fragment"
 	case !slices.Contains(schema.Names, kind):
 		kind = ""

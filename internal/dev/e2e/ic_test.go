@@ -141,11 +141,11 @@ func TestValidateWithImageCustomizer(t *testing.T) {
 		t.Fatal("image customizer takes configs that are wrong")
 	}
 
-	want := "gateway/by-channel/stable.yaml:3:30: error[T0625]: `imagecustomizer` refuses the config: " +
+	want := "gateway/by-channel/stable.yaml:3:30: error[T0625]: `imagecustomizer` rejects the config: " +
 		"invalid selinux value (bogus)\n" +
 		"recovery/by-media/network.yaml:4:7: warning[T0480]: " +
 		"Image Customizer has no key `config.os.packages.instal`\n" +
-		"recovery/by-media/network.yaml:4:7: error[T0625]: `imagecustomizer` refuses the config: " +
+		"recovery/by-media/network.yaml:4:7: error[T0625]: `imagecustomizer` rejects the config: " +
 		"field instal not found in type imagecustomizerapi.Packages\n"
 	if diff := cmp.Diff(want, string(report)); diff != "" {
 		t.Errorf("validate --with reports something else (-want +got):\n%s", diff)

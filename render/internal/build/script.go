@@ -66,9 +66,13 @@ func hasTerminal() bool {
 func (b *builder) makeDirectories() bool {
 	_, statErr := os.Lstat(b.Images)
 	for _, dir := range []string{b.Images, filepath.Dir(b.logFile("any"))} {
+		flag := "--images-dir"
+		if dir != b.Images && b.Logs != "" {
+			flag = "--log-dir"
+		}
 		if err := os.MkdirAll(dir, 0o777); err != nil {
 			b.report.Add(diag.New(output.CodeWrite, source.NewOutputPath(dir).Whole(),
-				"cannot create `"+dir+"`: "+diag.Cause(err), "name a directory that you can write to with `--images-dir`"))
+				"cannot create `"+dir+"`: "+diag.Cause(err), "name a directory that you can write to with `"+flag+"`"))
 			return false
 		}
 	}

@@ -5,6 +5,7 @@ package checkwith
 import (
 	"context"
 	"errors"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -48,11 +49,14 @@ func Parse(with render.Arg, report *diag.Report) subprocess.Command {
 
 // NoProgram reports a command that cannot be started.
 func NoProgram(at source.Span, cmd subprocess.Command, err error) diag.Diagnostic {
-	message := "cannot run `" + cmd[0] + "`: " + diag.Cause(err)
-	if errors.Is(err, exec.ErrNotFound) {
+	message, help := "cannot run `"+cmd[0]+"`: "+diag.Cause(err), "install it, or correct its path"
+	switch {
+	case errors.Is(err, exec.ErrNotFound):
 		message = "cannot find the program `" + cmd[0] + "`"
+	case !errors.Is(err, fs.ErrNotExist):
+		help = "make it executable with `chmod +x`; a script also needs a `#!` line"
 	}
-	return diag.New(problem.CodeNoProgram, at, message, "install it, or write the path of a program that can be run")
+	return diag.New(problem.CodeNoProgram, at, message, help)
 }
 
 // Run writes the configs of a bundle into a temporary directory, runs the command of --with on each, and reports

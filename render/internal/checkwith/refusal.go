@@ -18,7 +18,7 @@ import (
 // same fault, so it is reported once. The first one has the whole output.
 func refusal(program string, config bundle.Config, said, end string) []diag.Diagnostic {
 	fault := func(at source.Span, text string) diag.Diagnostic {
-		message := "`" + program + "` refuses the config"
+		message := "`" + program + "` rejects the config"
 		if text = strings.TrimSpace(text); text != "" {
 			message += ": " + subprocess.Shorten(text)
 		}
@@ -56,7 +56,7 @@ func refusal(program string, config bundle.Config, said, end string) []diag.Diag
 	if program == ic.Program && !strings.Contains(said, "line ") { // the place is only a guess
 		out[0].Notes = append(otherFiles(config, chain.Sections(), out[0].Labels), out[0].Notes...)
 	}
-	out[0].Help = "`tailor explain " + slug + " --blame` prints the config with the place of every line"
+	out[0].Help = "`tailor explain " + slug + " --blame` prints the config with the source of every line"
 	return out
 }
 

@@ -24,7 +24,8 @@ func (c *callBuilder) addBaseFlags() {
 	switch {
 	case !c.op.Accepts(ic.FlagImageFile):
 		if n != nil {
-			c.warnIgnored(labelOf(n), "`operation: "+c.op.Name+"` uses no base", "remove `base`, or `operation` to customize it")
+			c.warnIgnored(labelOf(n), "`operation: "+c.op.Name+"` uses no base",
+				"remove `base`, or remove `operation` to customize that base")
 		}
 	case file != nil:
 		c.call.base, c.baseAt = argPath(file.value), file.at
@@ -121,7 +122,7 @@ func (c *callBuilder) addRegistryBase(image string, n *yamltree.Node) {
 	switch {
 	case !c.op.Accepts(ic.FlagImage):
 		c.reportUnbuildable(ic.CodeArgument, labelOf(n), "`operation: "+c.op.Name+"` cannot fetch a base from a registry",
-			"fetch it yourself, and name the file with `path` or `ref`")
+			"download it yourself, and refer to the file with `path` or `ref`")
 	case !ic.IsImageRef(image):
 		c.reportUnbuildable(ic.CodeArgument, labelOf(n), "`"+image+"` cannot be the name of an image in a registry", baseHelp)
 	default:
@@ -163,7 +164,8 @@ func (c *callBuilder) checkPlatform(n *yamltree.Node) {
 	text := cmp.Or(n.Get("architecture"), n).Value
 	for _, arch := range matrix.Arches {
 		if strings.Contains(text, arch) && arch != c.Cell.Arch {
-			c.reportUnbuildable(ic.CodeArgument, labelOf(n), "the base is for `"+arch+"`, the cell for `"+c.Cell.Arch+"`",
+			c.reportUnbuildable(ic.CodeArgument, labelOf(n),
+				"the base is for `"+arch+"`, but the cell is for `"+c.Cell.Arch+"`",
 				"give the image the axis `arch`, and write `linux/${arch}`")
 		}
 	}

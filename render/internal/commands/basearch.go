@@ -56,7 +56,7 @@ func (b *baseArchChecker) check(plan *render.Plan, report *diag.Report) {
 	for name, use := range b.byPath {
 		if len(use.arches) > 1 && !use.at.Span.IsZero() {
 			report.Add(newWarning(render.CodeBaseArch, use.at, "`"+name+"` is the base of both amd64 and arm64 cells",
-				"a base has one architecture: write `${arch}` into its name, or give each architecture its own `base`"))
+				"a base has only one architecture, so put `${arch}` in its name, or give each architecture its own `base`"))
 		}
 	}
 }

@@ -97,7 +97,7 @@ func (c *callBuilder) addRPMSources() {
 	if !c.op.Accepts(ic.FlagRPMSource) {
 		return
 	}
-	const help = "write the path of a `.repo` file or of a directory of RPMs; a URL belongs into a `.repo` file"
+	const help = "write the path of a `.repo` file or of a directory of RPMs; put a URL inside a `.repo` file"
 	for _, n := range c.RPMSources.List() {
 		name := relpath.Resolve(c.Cell.Image.Dir, n.Value)
 		switch {
@@ -122,7 +122,7 @@ func (c *callBuilder) addCompression() {
 	case err != nil || level < ic.MinCompression || level > ic.MaxCompression:
 		c.reportUnbuildable(ic.CodeArgument, labelOf(n),
 			fmt.Sprintf("`%s` must be a number from %d to %d", compressionKey, ic.MinCompression, ic.MaxCompression),
-			"write such a number, or remove the key for the default")
+			"write a number in that range, or remove the key to use the default")
 	case slices.Contains(ic.CompressedFormats, c.Output.Format):
 		c.addFlag(ic.FlagCompression, strconv.Itoa(level))
 	default:

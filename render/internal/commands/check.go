@@ -60,7 +60,7 @@ func (c *callBuilder) checkFormat() {
 		if n := c.Cell.Options(c.Output).Get("format"); n != nil {
 			cause = labelOf(n)
 		}
-		c.reportUnbuildable(ic.CodeFormat, cause, subject+" cannot give the format `"+format+"`",
+		c.reportUnbuildable(ic.CodeFormat, cause, subject+" cannot produce the format `"+format+"`",
 			"write "+diag.Either(formats)+" as the `format` in `outputs`")
 	}
 	if c.op.Name != ic.Customize {
@@ -73,7 +73,7 @@ func (c *callBuilder) checkFormat() {
 	}
 	if n := c.chain.get(ic.FieldFormat); n != nil && n.Value != format {
 		c.warn(ic.CodeOtherFormat, labelOf(n), "the config asks for `"+n.Value+"`, but the cell is built as `"+format+"`",
-			"write `outputs: [{ format: "+n.Value+" }]` beside `config`, or remove this `format`")
+			"write `outputs: { $replace: [{ format: "+n.Value+" }] }` next to `config`, or remove this `format`")
 	}
 }
 
@@ -94,15 +94,16 @@ func (c *callBuilder) checkFlags() {
 			c.reportMissing(ic.CodeArgument, c.operationLabel(), needs+"`"+name+"`",
 				"write `"+name+" 3.0`, or your version, after `--`")
 		case name != ic.FlagRPMSource:
-			c.reportMissing(ic.CodeArgument, c.operationLabel(), needs+"`"+name+"`", "end the command with `-- "+name+" DIR`")
+			c.reportMissing(ic.CodeArgument, c.operationLabel(), needs+"`"+name+"`",
+				"add `-- "+name+" DIR` at the end of the command")
 		case len(c.RPMSources.List()) == 0:
 			c.reportMissing(ic.CodeArgument, c.operationLabel(), needs+"an RPM source", "write `rpmSources: [FILE.repo]`")
 		}
 	}
 	for _, f := range c.extraFlags {
 		if c.op.Rejects(f.name) {
-			c.reportUnbuildable(ic.CodeArgument, f.at, "`operation: "+c.op.Name+"` does not take `"+f.name+"`",
-				"leave it out: no image of the workspace takes it")
+			c.reportUnbuildable(ic.CodeArgument, f.at, "`operation: "+c.op.Name+"` does not accept `"+f.name+"`",
+				"remove it, since no image in the workspace accepts it")
 		} else if !slices.Contains(c.op.Required, f.name) {
 			c.checkFlagPreview(f.name, c.operationLabel())
 		}
@@ -112,7 +113,7 @@ func (c *callBuilder) checkFlags() {
 // checkFlagPreview reports the flag name if it needs a preview feature that the config does not enable.
 func (c *callBuilder) checkFlagPreview(name string, at diag.Label) {
 	if preview := c.previewFor(name); preview != "" {
-		c.checkPreview(preview, "the flag `"+name+"` of this call", at)
+		c.checkPreview(preview, "the Image Customizer flag `"+name+"`", at)
 	}
 }
 
@@ -129,7 +130,8 @@ func (c *callBuilder) previewFor(flag string) string {
 // checkPreview reports that subject needs a preview feature, if the config does not enable it.
 func (c *callBuilder) checkPreview(preview, subject string, at diag.Label) {
 	if c.chain.lacksPreview(preview) {
-		c.reportUnbuildable(ic.CodePreview, at, subject+" needs the preview `"+preview+"`", previewHelp(preview))
+		c.reportUnbuildable(ic.CodePreview, at,
+			subject+" needs the preview feature `"+preview+"`", previewHelp(preview))
 	}
 }
 

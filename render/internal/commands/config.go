@@ -22,7 +22,7 @@ func (c *callBuilder) checkConfig() {
 	}
 	for _, field := range c.op.Refuses {
 		if n := c.chain.get(field); n != nil {
-			c.warn(ic.CodeConfig, labelOf(n), "`operation: "+c.op.Name+"` refuses `"+string(field)+"`",
+			c.warn(ic.CodeConfig, labelOf(n), "`operation: "+c.op.Name+"` does not allow `"+string(field)+"`",
 				"move it into a second image, which has this one as its base")
 		}
 	}
@@ -37,7 +37,8 @@ func (c *callBuilder) checkConfig() {
 func (c *callBuilder) checkOwnPreviews() {
 	check := func(n *yamltree.Node, name, preview string) {
 		if n != nil && !ic.EnablesPreview(c.Config, preview) {
-			c.warn(ic.CodeConfig, labelOf(n), "`"+name+"` needs the preview `"+preview+"`", previewHelp(preview))
+			c.warn(ic.CodeConfig, labelOf(n), "`"+name+"` needs the preview feature `"+preview+
+				"`", previewHelp(preview))
 		}
 	}
 	for _, need := range ic.PreviewFields {
@@ -67,7 +68,8 @@ func (c *callBuilder) checkStorage() {
 		}
 	}
 	if len(labels) > 1 {
-		d := newWarning(ic.CodeConfig, labels[0], "only one of a config and its base configs may have `"+ic.LayoutKey+"`",
+		d := newWarning(ic.CodeConfig, labels[0],
+			"`"+ic.LayoutKey+"` must be in only one file among a config and its base configs",
 			"move all of it into one file")
 		labels[1].Text = "also here"
 		d.Labels = labels[:2]

@@ -51,7 +51,7 @@ func (c *callBuilder) expandExtraArgs() []render.Arg {
 		})
 		if args[i].Value != arg.Value && strings.ContainsFunc(args[i].Value, breaksLine) {
 			c.reportUnbuildable(ic.CodeArgument, diag.Label{Span: arg.Span},
-				"with its names filled in, the argument has a line break or another control character",
+				"after `${...}` is substituted, the argument has a line break or another control character",
 				"write the value of the param on one line")
 		}
 	}
@@ -91,16 +91,16 @@ func (c *callBuilder) isForOtherCalls(f extraFlag) bool {
 // checkReservedFlags returns an error for each flag after `--` that tailor must set for each cell: the config, the
 // format and the output. Such a flag would give all calls the same value.
 func (p *Planner) checkReservedFlags() []diag.Diagnostic {
-	const images = "name the directory of the images with `--images-dir`"
+	const images = "use `--images-dir` to choose where the images are written"
 	helps := map[string]string{
-		ic.FlagConfig: "name the directory of the configs with `--output-dir`",
-		ic.FlagFormat: "write the format into `outputs`",
+		ic.FlagConfig: "use `--output-dir` to say where the configs are",
+		ic.FlagFormat: "set the format in `outputs`",
 		ic.FlagOutput: images, ic.FlagOutputAlias: images,
 	}
 	var out []diag.Diagnostic
 	for _, f := range p.extra {
 		if help := helps[f.name]; help != "" {
-			out = append(out, newError(ic.CodeArgument, f.at, "tailor writes `"+f.name+"` for each cell", help))
+			out = append(out, newError(ic.CodeArgument, f.at, "tailor sets `"+f.name+"` itself for each cell", help))
 		}
 	}
 	return out

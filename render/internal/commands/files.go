@@ -6,6 +6,7 @@ import (
 	"path"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 
@@ -161,7 +162,7 @@ func checkSideOutputs(drafts []*draft, report *diag.Report) {
 			if first[key] = cmp.Or(first[key], d.call.Slug); first[key] != d.call.Slug {
 				report.AddIn(d.call.Slug, newWarning(render.CodeSharedOutput, s.at,
 					"`"+first[key]+"` writes into this directory too, and the last build wins",
-					"write `"+path.Base(s.dir)+"/${slug}` as the `"+string(s.field)+"` in `config`"))
+					"give each cell its own directory: set `"+string(s.field)+"` to `"+strconv.Quote(path.Base(s.dir)+"/${slug}")+"`"))
 			}
 		}
 	}

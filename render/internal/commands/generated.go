@@ -78,7 +78,8 @@ func (c *callBuilder) addPackedImage(image string, parent bundle.Parent) {
 	case fs.ValidPath(parent.Packed):
 		c.call.generated = append(c.call.generated, generatedInput{path: image, copyPath: to, isImage: true})
 	default:
-		c.warn(render.CodeParentLeftOut, parent.At, "the call reads `"+to+"`, but the image is built as `"+image+"`",
+		c.warn(render.CodeParentLeftOut, parent.At,
+			"Image Customizer would read `"+to+"`, but the image is built as `"+image+"`",
 			"write a relative path that stays in the workspace")
 	}
 }

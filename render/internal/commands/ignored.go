@@ -4,11 +4,13 @@ import (
 	"path"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 
 	"tailor/internal/diag"
 	"tailor/internal/ic"
 	"tailor/internal/relpath"
+	"tailor/internal/template"
 	"tailor/internal/yamltree"
 	"tailor/render"
 )
@@ -17,10 +19,10 @@ const signingKey = "signing"
 
 // unsupportedKeys are the keys of images and fragments that would change the image, but that no call implements.
 var unsupportedKeys = []struct{ key, help string }{
-	{signingKey, "the image will not be signed: sign it in a step of your own"},
-	{"injectFiles", "run `" + ic.Program + " inject-files` in a step of your own"},
-	{"toolsDir", "prepare the directory yourself, and end the command with `-- " + ic.FlagToolsDir + " DIR`"},
-	{"toolchain", "name that version of Image Customizer with `--ic`"},
+	{signingKey, "the image will not be signed, so sign it in a separate step"},
+	{"injectFiles", "run `" + ic.Program + " inject-files` in a separate step"},
+	{"toolsDir", "prepare the directory yourself, and add `-- " + ic.FlagToolsDir + " DIR` at the end of the command"},
+	{"toolchain", "use `--ic` to run that version of Image Customizer"},
 }
 
 // warnIgnored warns of a setting that has no effect on the call. It does nothing for [Check].
@@ -35,8 +37,8 @@ func (c *callBuilder) checkOutputOptions() {
 	options := c.Cell.Options(c.Output)
 	for _, key := range options.Keys() {
 		if n := getNonNull(options, key); n != nil && key != "format" && key != compressionKey {
-			c.warnIgnored(labelOf(n), "tailor does not carry out `"+key+"` of an output",
-				diag.Suggest(key, []string{compressionKey}, "remove it, or do that in a step of your own"))
+			c.warnIgnored(labelOf(n), "the output option `"+key+"` is unsupported and ignored",
+				diag.Suggest(key, []string{compressionKey}, "remove it, or do that in a separate step"))
 		}
 	}
 }
@@ -52,9 +54,13 @@ func (c *callBuilder) checkOutputPath() {
 		return
 	}
 	name := strings.TrimSuffix(path.Base(strings.Trim(n.Span.Text(), `"'`)), ic.Extension(c.Output.Format))
+	help := "remove this `path`; to name the image, write `imageName: " + strconv.Quote(name) + "` next to the image's `name`"
+	if len(c.Cell.Image.Matrix) > 0 && !template.Is(name) { // all cells would get this name
+		help = "remove this `path`; to name the images, set `imageName` to a name with a `${...}` for each axis"
+	}
 	c.warnIgnored(labelOf(n),
 		"the image is written to the directory `"+c.options.Images+"`, not to `"+string(ic.FieldOutputFile)+"`",
-		"write `imageName: \""+name+"\"` in image.yaml to give it this name, or remove this `path`")
+		help)
 }
 
 // checkSigning rejects a cell that enables `signing`, if RefuseUnsigned is set. The last layer with `signing` decides.
@@ -69,7 +75,7 @@ func (c *callBuilder) checkSigning() {
 		}
 		if at, isOn := findEnabledKey(document, signingKey); isOn {
 			c.reportUnbuildable(ic.CodeIgnored, at, "tailor cannot sign images, so this one would be unsigned",
-				"remove `signing`, and sign the image in a step of your own; `tailor commands` prints rules for make")
+				"remove `signing`, and sign the image in a separate step; `tailor commands` prints rules for make")
 		}
 		return
 	}
@@ -94,7 +100,7 @@ func (p *Planner) unsupportedKeysIn(document *yamltree.Node) []diag.Diagnostic {
 	var out []diag.Diagnostic
 	for _, setting := range unsupportedKeys {
 		if at, isOn := findEnabledKey(document, setting.key); isOn && (setting.key != signingKey || !p.RefuseUnsigned) {
-			out = append(out, newWarning(ic.CodeIgnored, at, "tailor does not carry out `"+setting.key+"`", setting.help))
+			out = append(out, newWarning(ic.CodeIgnored, at, "`"+setting.key+"` is unsupported and ignored", setting.help))
 		}
 	}
 	return out

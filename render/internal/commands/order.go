@@ -22,13 +22,14 @@ func (p *Planner) checkParents(c *bundle.Config, report *diag.Report) {
 		}
 		if parent.Cell.Arch != c.Cell.Arch && parent.IsBase {
 			report.AddIn(c.Output.Slug, newWarning(ic.CodeArgument, parent.At,
-				"the base is for `"+parent.Cell.Arch+"`, the cell for `"+c.Cell.Arch+"`", "write `base: { cell: "+slug+" }`"))
+				"the base is for `"+parent.Cell.Arch+"`, but the cell is for `"+c.Cell.Arch+
+					"`", "write `base: { cell: "+slug+" }`"))
 		}
 		isReplaced := parent.IsBase && slices.ContainsFunc(p.extra, extraFlag.setsBaseImage)
 		if !p.checkOnly && !p.selected[slug] && !isReplaced {
 			report.AddIn(c.Output.Slug, newWarning(render.CodeParentLeftOut, parent.At,
-				"the selection lacks `"+slug+"`, so `"+p.imagePath(parent.Output)+"` must be there and up to date",
-				"select it too, for `tailor render` and `tailor commands`"))
+				"`"+slug+"` is not selected, so `"+p.imagePath(parent.Output)+"` must already exist and be up to date",
+				"select it too, both when you render and when you build"))
 		}
 	}
 }
@@ -46,7 +47,7 @@ func (p *Planner) sortParentsFirst(drafts []*draft, report *diag.Report) []*draf
 	visit = func(d *draft) {
 		if isDone, seen := done[d]; seen || d == nil {
 			if seen && !isDone {
-				report.AddIn(d.call.Slug, newError(ic.CodeArgument, d.baseAt, "`"+d.call.Output+"` would be made from itself",
+				report.AddIn(d.call.Slug, newError(ic.CodeArgument, d.baseAt, "`"+d.call.Output+"` would be built from itself",
 					"name another base, or another directory with `--images-dir`"))
 			}
 			return
@@ -76,7 +77,7 @@ func (d *draft) addImplicitParent(producer *draft, report *diag.Report) {
 	d.call.base, d.call.Parents = producer.call.Output, append(d.call.Parents, producer.call.Slug)
 	if producer != d {
 		report.AddIn(d.call.Slug, newWarning(render.CodeParentLeftOut, d.baseAt,
-			"`tailor affected` and the jobs for CI do not know that this is the image of `"+producer.call.Slug+"`",
+			"`tailor affected` and CI jobs cannot tell that this file is built by `"+producer.call.Slug+"`",
 			"write `base: { cell: "+producer.call.Slug+" }`"))
 	}
 }

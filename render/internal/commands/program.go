@@ -69,8 +69,8 @@ func (c *callBuilder) checkRunner() {
 	isForeign := c.call.pullsHostArch && c.Cell.Arch != runtime.GOARCH
 	if isForeign && c.options.Arch == "" && runnerOf(c.options.Program) == unknownRunner {
 		c.warn(render.CodeBaseArch, c.baseAt,
-			"the registry gives the base for `"+c.Cell.Arch+"` only if Image Customizer runs as that architecture",
-			"tailor cannot tell that from your `--ic`: check it, and set `TAILOR_IC_ARCH="+c.Cell.Arch+"`")
+			"the registry provides the base for `"+c.Cell.Arch+"` only if Image Customizer runs on that architecture",
+			"tailor cannot tell from your `--ic` whether it does; if so, set `TAILOR_IC_ARCH="+c.Cell.Arch+"`")
 	}
 }
 

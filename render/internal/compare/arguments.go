@@ -27,15 +27,16 @@ type positionalArgs struct {
 	unknown []render.Arg // kept in the selection: the other workspace may have an image of that name
 	slugs   int          // number of slugs left in the selection
 
-	takesFiles bool         // the command accepts files as arguments
-	fileArgs   []render.Arg // files as they were typed
-	refs       []string     // branches and tags to suggest, if there are unknown arguments
+	takesFiles bool                // the command accepts files as arguments
+	fileArgs   []render.Arg        // files as they were typed
+	deleted    map[string][]string // those of files that are deleted, by the last revision that has them
+	refs       []string            // branches and tags to suggest, if there are unknown arguments
 }
 
 // classifyArgs removes the revisions, directories and files from s.Selection.Names and returns them. If c names a side,
 // with --from or --to, all names stay in the selection.
 func (s *Comparison) classifyArgs(ctx context.Context, c Range, takesFiles bool) positionalArgs {
-	out := positionalArgs{takesFiles: takesFiles}
+	out := positionalArgs{takesFiles: takesFiles, deleted: map[string][]string{}}
 	if c.From.Value+c.To.Value != "" || len(s.Selection.Names) == 0 {
 		return out
 	}
@@ -90,7 +91,7 @@ func (w *positionalArgs) classify(
 	switch {
 	case !isPath && isRevision(ctx, repo, name):
 		w.sides = append(w.sides, word)
-	case w.takesFiles && (isThere || repo != nil && repo.InHistory(ctx, path.Join(repo.Prefix, file))):
+	case w.takesFiles && (isThere || w.addDeleted(ctx, repo, file)):
 		w.files, w.fileArgs = append(w.files, file), append(w.fileArgs, word)
 	case mayBeCell(ws, name, isName):
 		return true
@@ -101,6 +102,26 @@ func (w *positionalArgs) classify(
 		return true
 	}
 	return false
+}
+
+// addDeleted adds file, which does not exist, to w.deleted if the history of repo has it, and reports whether it does.
+func (w *positionalArgs) addDeleted(ctx context.Context, repo *revision.Repository, file string) bool {
+	if repo == nil {
+		return false
+	}
+	last := repo.LastWith(ctx, path.Join(repo.Prefix, file))
+	if last != "" {
+		w.deleted[last] = append(w.deleted[last], file)
+	}
+	return last != ""
+}
+
+// holdsWorkspace reports whether dir has a tailor.yaml or an image.yaml.
+func holdsWorkspace(dir string) bool {
+	return slices.ContainsFunc([]string{layout.Workspace, layout.Image}, func(name string) bool {
+		_, err := os.Stat(filepath.Join(dir, name))
+		return err == nil
+	})
 }
 
 func isImageOrSlug(ws *render.Workspace, word string) bool {
@@ -143,7 +164,8 @@ func (w positionalArgs) setSides(from, to *Side) {
 	}
 	if len(ends) > 2 {
 		last := w.sides[len(w.sides)-1]
-		from.comparison.Report.Add(problem.Usage(last.Span, "`"+last.Value+"` is one too many to compare",
+		from.comparison.Report.Add(problem.Usage(last.Span,
+			"unexpected argument `"+last.Value+"`: only two sides can be compared",
 			"name two revisions or directories, or one range"))
 	}
 }
@@ -176,8 +198,8 @@ func (w positionalArgs) rewordUnknown(faults []diag.Diagnostic) []diag.Diagnosti
 			faults[i].Message = "`" + name + "` is not an image, a cell, a revision or a file"
 		}
 		faults[i].Help = diag.Suggest(name, w.refs, f.Help)
-		if relpath.IsDir(name) {
-			faults[i].Help = "write `./" + name + "` for the workspace in the directory"
+		if relpath.IsDir(name) && holdsWorkspace(name) {
+			faults[i].Help = "to compare with the workspace in that directory, write `./" + name + "`"
 		}
 	}
 	return faults

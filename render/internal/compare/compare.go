@@ -4,6 +4,7 @@ package compare
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"strings"
 
@@ -107,7 +108,7 @@ func (s *Comparison) Since(ctx context.Context, past render.Arg) (from, to *Side
 // affectedByFiles returns the selected cells that use the named files.
 func (s *Comparison) affectedByFiles(ctx context.Context, w positionalArgs) (*Effect, error) {
 	for _, word := range w.sides {
-		s.Report.Add(problem.Usage(word.Span, "`"+word.Value+"` is not a file, but other names here are",
+		s.Report.Add(problem.Usage(word.Span, "`"+word.Value+"` is not a file, but other arguments are",
 			"name only files, or only revisions to compare with"))
 	}
 	d := s.newSide(render.Arg{}, false)
@@ -116,7 +117,38 @@ func (s *Comparison) affectedByFiles(ctx context.Context, w positionalArgs) (*Ef
 	if err != nil || s.Failed() {
 		return nil, err
 	}
-	return &Effect{Slugs: diff.Reached(d.Cells, d.Place, w.files), OfFiles: true}, nil
+	reached := diff.Reached(d.Cells, d.Place, w.files)
+	for _, last := range slices.Sorted(maps.Keys(w.deleted)) {
+		earlier, err := s.usersIn(ctx, last, w.deleted[last], d)
+		if err != nil || s.Failed() {
+			return nil, err
+		}
+		reached = append(reached, earlier...)
+	}
+	isReached := load.SlugSet(reached)
+	return &Effect{Slugs: slices.DeleteFunc(slugsOf(d.Cells), func(slug string) bool { return !isReached(slug) }), OfFiles: true}, nil
+}
+
+// usersIn returns the cells that used files in the revision last, before the files were deleted. If that revision does
+// not render, it returns all cells of now.
+func (s *Comparison) usersIn(ctx context.Context, last string, files []string, now *Side) ([]string, error) {
+	past := s.newSide(render.Arg{Value: last, Span: s.Origin.File.Whole()}, true)
+	if err := past.locate(ctx); err != nil {
+		return nil, err
+	}
+	err := past.load(ctx, now.checkout)
+	if past.ignoreBrokenRevision(&now.report); past.Plan == nil {
+		return slugsOf(now.Cells), err
+	}
+	return diff.Reached(past.Cells, now.Place, files), err
+}
+
+func slugsOf(cells []diff.Cell) []string {
+	slugs := make([]string, len(cells))
+	for i, c := range cells {
+		slugs[i] = c.Output.Slug
+	}
+	return slugs
 }
 
 // loadSides renders the sides that the options or words name, by default HEAD and the working tree.
@@ -128,7 +160,7 @@ func (s *Comparison) loadSides(ctx context.Context, c Range, w positionalArgs) (
 	}
 	if s.Workspace.Value != "" && from.isDir() && to.isDir() {
 		s.Report.Add(problem.Usage(s.Workspace.Span, "`--manifest` has no effect when two directories are compared",
-			"leave it out"))
+			"remove it from the command"))
 	}
 	if s.Failed() {
 		return nil, nil, nil
@@ -237,7 +269,8 @@ func (s *Comparison) WarnOfIgnored(ctx context.Context, output string) {
 // it fails a strict run: the output would still have the secret.
 func (d *Side) warnOfOldSecret(warning diag.Diagnostic) {
 	warning.Notes = nil
-	warning.Help = "the file is no longer included, but appears as the old value: do not publish this"
+	warning.Help = "the file is no longer included, but its content appears as the old value, so do not " +
+		"publish this output"
 	if d.comparison.Report.Strict {
 		warning.Severity = diag.Error
 		d.report.Add(warning)

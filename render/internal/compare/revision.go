@@ -66,7 +66,8 @@ func (d *Side) openRevision(ctx context.Context, now render.Place) render.Place 
 		"name a revision that has the workspace")
 	if d.isOld {
 		f.Severity = diag.Warning
-		f.Help = "every cell counts as added; if the workspace was moved, compare with a directory, such as a `git worktree`"
+		f.Help = "every cell is shown as added; if the workspace was moved, compare with a directory, such as a " +
+			"`git worktree`"
 	}
 	d.comparison.Report.Add(f)
 	return render.Place{}
@@ -114,7 +115,8 @@ func (d *Side) revisionFault(err error) {
 		d.fault(codeNoGit, "cannot compare with "+name+": `git` is not installed",
 			"install it, or name the directory of the other workspace")
 	case errors.As(err, &failed):
-		d.fault(codeGit, "`git "+failed.Command+"` failed for "+name, "fix what git says, and run tailor again",
+		d.fault(codeGit, "`git "+failed.Command+"` failed for "+name,
+			"fix the problem that git reports, and run tailor again",
 			"git says: "+failed.Message)
 	default:
 		d.comparison.Report.Add(problem.TempDir(d.arg.Span, err))
@@ -132,14 +134,14 @@ func unknownHelp(e *revision.UnknownError) string {
 	case err == nil && !info.IsDir():
 		return "it is a file: name the directory of a workspace; `tailor affected FILE` lists the cells that use a file"
 	case err == nil:
-		return "write `" + e.Revision + "/` for the workspace in the directory"
+		return "to compare with the workspace in that directory, write `" + e.Revision + "/`"
 	case isRange:
 		return "name one revision; `tailor diff " + e.Revision + "` compares both"
 	case near != "":
 		return "did you mean `" + near + "`?"
 	case e.Shallow:
-		return "this clone has only a part of the history: fetch the rest with `git fetch --unshallow`, " +
-			"or write `fetch-depth: 0` for `actions/checkout`"
+		return "this is a shallow clone: fetch the history with `git fetch --unshallow`, or set `fetch-depth: 0` for " +
+			"`actions/checkout`"
 	}
 	return "name a commit, a branch or a tag, such as `HEAD~1`, or the directory of a workspace"
 }
@@ -148,7 +150,8 @@ func unknownHelp(e *revision.UnknownError) string {
 func (d *Side) warnOfSubmodules() {
 	for _, name := range d.tree.Unavailable {
 		f := diag.Warn(render.CodeSubmodule, d.arg.Span,
-			"this clone lacks the commit that `"+d.arg.Value+"` has of the submodule `"+name+"`, so it counts as empty",
+			"the commit of the submodule `"+name+"` in `"+d.arg.Value+"` is not in this clone, so the submodule is "+
+				"treated as empty",
 			"run `git submodule update --init --recursive`, and fetch the history of the submodule")
 		if !d.report.Off[f.Code] {
 			d.comparison.Report.Add(f)
@@ -170,7 +173,8 @@ func (d *Side) ignoreBrokenRevision(now *diag.Report) {
 	part.Printer.Format, part.List = diag.Short, part.List[:1]
 	var first strings.Builder
 	_ = diag.Print(&first, part) // a Builder does not fail
-	note := diag.Warn(codeBroken, d.arg.Span, "`"+d.arg.Value+"` does not render, so all cells count as affected", "")
+	note := diag.Warn(codeBroken, d.arg.Span,
+		"`"+d.arg.Value+"` does not render, so all cells are treated as new or affected", "")
 	note.Notes = []string{strings.TrimSpace(first.String())}
 	d.notes = append(d.notes, note)
 	d.report, d.selectionFaults, d.Plan, d.Cells = diag.Report{}, diag.Report{}, nil, nil

@@ -3,6 +3,7 @@ package compare
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"strings"
 
@@ -135,7 +136,11 @@ func (d *Side) find(ctx context.Context) (render.Place, error) {
 			"write `./"+name+"` for the directory, or `"+name+"~0` for the revision")
 		return render.Place{}, nil
 	}
-	return load.FindNamed(d.arg, &d.printer)
+	place, err := load.FindNamed(d.arg, &d.printer)
+	if fault, ok := errors.AsType[*diag.Diagnostic](err); ok && fault.Code == render.CodeNoWorkspace {
+		fault.Help = "name the directory of a workspace, or a git revision"
+	}
+	return place, err
 }
 
 // part returns the diagnostics of the side for printing.
@@ -146,6 +151,11 @@ func (d *Side) part() diag.Part {
 	}
 	if d.isOld {
 		all = slices.DeleteFunc(all, func(d diag.Diagnostic) bool { return d.Severity == diag.Warning })
+	}
+	for i := range all {
+		if d.tree != nil && all[i].Severity == diag.Error && !all[i].Primary().Span.IsZero() && !all[i].Primary().Span.IsCommandLine() { // nobody can edit it
+			all[i].Help = "`" + d.arg.Value + "` does not render, so compare with another revision"
+		}
 	}
 	return diag.Part{Printer: printer, List: append(all, d.notes...)}
 }

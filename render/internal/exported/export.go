@@ -3,6 +3,7 @@ package exported
 import (
 	"bytes"
 	"maps"
+	"os"
 	"path/filepath"
 	"slices"
 
@@ -134,7 +135,9 @@ func (r *Review) Remarks(dryRun bool) []string {
 			continue
 		}
 		if f.Copy && !dryRun && f.State != output.FileEdited && f.State != output.BothChanged {
-			copies = append(copies, BackupRemark(r.dir, file, f.Text))
+			if _, err := os.Stat(output.CopyPath(r.dir, file, f.Text)); err == nil { // a file that was kept has none
+				copies = append(copies, BackupRemark(r.dir, file, f.Text))
+			}
 		}
 		for _, change := range DescribeChanges(f.Text, f.Next) {
 			if files[change] == nil {
@@ -167,5 +170,5 @@ func DescribeChanges(before, after []byte) []string {
 
 // BackupRemark returns the message that says where below dir the previous content of file is backed up.
 func BackupRemark(dir, file string, content []byte) string {
-	return diag.Clean("the earlier " + file + " is kept as " + output.CopyPath(dir, file, content))
+	return diag.Clean("the previous version of " + file + " is saved as " + output.CopyPath(dir, file, content))
 }

@@ -51,8 +51,8 @@ func (r *Review) syntaxFault(f *Finding, code diag.Code) *diag.Diagnostic {
 		return nil
 	}
 	d := f.faults[0]
-	d.Notes = append(d.Notes, "`"+r.ForceCommand("export", r.DisplayPath(f.Path))+
-		"` writes the config anew, and keeps a copy")
+	d.Notes = append(d.Notes,
+		"`"+r.ForceCommand("export", r.DisplayPath(f.Path))+"` regenerates the config, and keeps a backup")
 	return &d
 }
 
@@ -82,8 +82,8 @@ func (r *Review) unabsorbedFault(f *Finding) *diag.Diagnostic {
 		return d
 	}
 	return r.withDifferences(f, diag.Diagnostic{
-		Code: CodeNotAbsorbed, Message: "`" + r.DisplayPath(f.Path) + "` has an edit that is not absorbed",
-		Help: "carry it into the sources with `" + r.commandLine("absorb") + "`, or drop it with `" +
+		Code: CodeNotAbsorbed, Message: "`" + r.DisplayPath(f.Path) + "` has an edit that is not in its sources",
+		Help: "to apply it to the sources, run `" + r.commandLine("absorb") + "`; to discard it, run `" +
 			r.ForceCommand("export", r.DisplayPath(f.Path)) + "`",
 	}, threeway.FilterByAuthor(f.Differences, threeway.Config))
 }
@@ -93,8 +93,8 @@ func (r *Review) unabsorbedFault(f *Finding) *diag.Diagnostic {
 func (r *Review) deletedConfigFault(f *Finding) *diag.Diagnostic {
 	file := r.DisplayPath(f.Path)
 	return new(diag.New(CodeNotAbsorbed, source.NewOutputPath(file).Whole(),
-		"a commit has deleted `"+file+"`, and the sources still have its cell",
-		"remove the cell with `"+r.commandLine("absorb", file)+"`, or bring the config back with `"+
+		"a commit deleted `"+file+"`, but the sources still have its cell",
+		"remove the cell with `"+r.commandLine("absorb", file)+"`, or restore the config with `"+
 			r.ForceCommand("export", file)+"`"))
 }
 

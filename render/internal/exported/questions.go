@@ -18,7 +18,7 @@ import (
 )
 
 // shallowCloneReason explains a question that the full history would answer.
-const shallowCloneReason = "this clone is shallow, so tailor cannot see who changed what; " +
+const shallowCloneReason = "this clone is shallow, so tailor cannot tell whether the config or its sources changed; " +
 	"`git fetch --unshallow` gets the history"
 
 // undecided returns the differences for which neither side wins.
@@ -33,7 +33,7 @@ func (f *Finding) reasons() (all []string) {
 		all = append(all, "its cell was removed "+f.removalDoubt)
 	}
 	for _, d := range f.Differences {
-		if reason := "the difference arose " + d.Doubt; d.Doubt != "" && !slices.Contains(all, reason) {
+		if reason := "the difference was introduced " + d.Doubt; d.Doubt != "" && !slices.Contains(all, reason) {
 			all = append(all, reason)
 		}
 	}
@@ -86,7 +86,7 @@ func (r *Review) conflictFault(group []*Finding, code diag.Code) *diag.Diagnosti
 	d.Help = "if the config is right, run `" + r.ForceCommand("absorb", files...) + "`\n" +
 		"if the sources are right, run `" + r.ForceCommand("export", files...) + "`"
 	if edits := f.editedPaths(); len(edits) > 0 {
-		d.Help += ", which also drops the edit of " + diag.ListAtMost(edits, maxShown)
+		d.Help += ", which also discards the edit of " + diag.ListAtMost(edits, maxShown)
 	}
 	return d
 }
@@ -149,8 +149,8 @@ func (r *Review) overwriteWarning(f *Finding) *diag.Diagnostic {
 	kept := output.CopyPath(r.dir, f.Path, f.Text)
 	d := r.withDifferences(f, diag.Diagnostic{
 		Severity: diag.Warning, Code: render.CodeEdited,
-		Message: "`" + file + "` may have an edit: exporting " + verb + " it, and keeps a copy as `" + kept + "`",
-		Help:    "if the config was right, put the copy back and run `" + r.ForceCommand("absorb", file) + "`",
+		Message: "`" + file + "` may have been edited; exporting " + verb + " it, and keeps a backup as `" + kept + "`",
+		Help:    "if the config was right, restore the backup and run `" + r.ForceCommand("absorb", file) + "`",
 	}, threeway.FilterByAuthor(f.Differences, threeway.Both, threeway.Config))
 	d.Notes = append(d.Notes, f.reasons()...)
 	return d

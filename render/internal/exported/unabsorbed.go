@@ -54,8 +54,8 @@ func UnabsorbedNote(
 	if files == nil {
 		return ""
 	}
-	return "note: the edits of " + diag.JoinFirst(3, files) +
-		" do not count until `tailor absorb` carries them into the sources"
+	return "note: the edits in " + diag.JoinFirst(3, files) + " have no effect until you apply them to the sources " +
+		"with `tailor absorb`"
 }
 
 // caseIfEdited returns a case for c if the data of its exported file matches neither its sources nor the manifest, and

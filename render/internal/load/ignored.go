@@ -41,7 +41,7 @@ func IgnoredIncludes(ctx context.Context, plan *render.Plan, output string) (war
 			continue
 		}
 		d := diag.Warn(render.CodeIgnoredInclude, use.at,
-			"git ignores `"+name+"`, but its content can get into "+output, secretHelp(cmp.Or(use.text, "FILE")))
+			"git ignores `"+name+"`, but its content can end up in "+output, secretHelp(cmp.Or(use.text, "FILE"), use.image))
 		d.Notes = []string{"if the file is not secret, commit it, or turn this warning off"}
 		warnings = append(warnings, d)
 	}
@@ -49,10 +49,16 @@ func IgnoredIncludes(ctx context.Context, plan *render.Plan, output string) (war
 }
 
 // secretHelp says how a config can name a secret file without having its content.
-func secretHelp(name string) string {
+func secretHelp(name string, img *render.Image) string {
 	file := yamledit.Flow(yamledit.String(name))
-	return "let Image Customizer read the file itself. In image.yaml, add\n" +
-		"  generated: [" + file + "]\n" +
+	listIt := " In image.yaml, add\n  generated: [" + file + "]"
+	switch listed := img.Generated; {
+	case slices.Contains(listed, name):
+		listIt = ""
+	case len(listed) > 0:
+		listIt = " Add `" + file + "` to `generated:`."
+	}
+	return "let Image Customizer read the file itself." + listIt + "\n" +
 		"For a password, write this, with `plain-text-file` for a plain one:\n" +
 		"  password: { type: hashed-file, value: " + file + " }\n" +
 		"For a file in the image, write this in place of `content`:\n" +

@@ -37,7 +37,7 @@ func FindNamed(name render.Arg, p *diag.Printer) (place render.Place, err error)
 		place, err = render.FindNamed(dir, name)
 	} else if place, err = render.Find(dir); err != nil && importer.ConfigsIn(dir) {
 		if d, ok := errors.AsType[*diag.Diagnostic](err); ok {
-			d.Help = "make an image of the configs that are here with `tailor import .`"
+			d.Help = "to turn the configs in this directory into an image, run `tailor import .`"
 		}
 	}
 	if place.Dir == "" || place.Standalone {

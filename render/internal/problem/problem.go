@@ -2,6 +2,7 @@
 package problem
 
 import (
+	"os"
 	"path/filepath"
 
 	"tailor/internal/diag"
@@ -25,8 +26,8 @@ func Usage(at source.Span, message, help string) diag.Diagnostic {
 
 // TempDir returns the error about a temporary directory that cannot be created.
 func TempDir(at source.Span, err error) diag.Diagnostic {
-	return diag.New(output.CodeWrite, at, "cannot make a temporary directory: "+diag.Cause(err),
-		"set `TMPDIR` to a directory with free space")
+	return diag.New(output.CodeWrite, at, "cannot create a temporary directory in `"+os.TempDir()+"`: "+diag.Cause(err),
+		"set `TMPDIR` to an existing directory that you can write to")
 }
 
 // ImageInOutputDir returns an error if the directory of a new image would be outputDir, which users delete and git

@@ -141,7 +141,7 @@ func (r *run) addFile(f File, name string) error {
 	}
 	if doc.Root == nil || doc.Root.Kind != yamltree.Map {
 		return c.fault(CodeNoConfig, "`"+f.Path+"` is not a config: it has no keys",
-			"to remove its variant, delete the file and name it")
+			"to remove its variant, delete the file and name it on the command line")
 	}
 	c.want, c.comments = doc.Root, doc.Comments()
 	for at, comment := range c.comments {

@@ -161,15 +161,15 @@ func (c *chooser) chooseUnknown(arg render.Arg, name string, isConfig bool) erro
 	case err != nil:
 		return fail("is not the config of a cell: "+diag.Cause(err), c.suggest(f.Path))
 	case !info.Mode().IsRegular() || info.Size() > yamltree.MaxFile:
-		return fail("is not a config", "name configs, or nothing to take all that were edited")
+		return fail("is not a config", "name only configs, or omit the files to absorb all edited configs")
 	case c.Workspace.File(filepath.ToSlash(c.FromRoot(f.Path))) != nil:
 		return nil // a source, as in `tailor absorb *.yaml`
 	case name == "" || len(f.Images) == 0:
-		return fail("is not beside exported configs", "make an image of it with `"+
-			shell.Join([]string{"tailor", "import", f.Path})+"`, or name the directory of its export with `--output-dir`")
+		return fail("is not in a directory with exported configs", "turn it into an image with `"+
+			shell.Join([]string{"tailor", "import", f.Path})+"`, or use `--output-dir` to say where it was exported")
 	case !isConfig && !c.Force && (past.ConfigEntry != nil || c.Review.FindingFor(name) != nil):
 		return fail("was exported for a cell that the sources no longer export",
-			"delete the file, or bring the cell back with `"+c.Review.ForceCommand("absorb", f.Path)+"`")
+			"delete the file, or restore the cell with `"+c.Review.ForceCommand("absorb", f.Path)+"`")
 	}
 	c.Examined[name] = true
 	return c.addNewConfig(f, isConfig || c.Review.FindingFor(name) != nil)
@@ -182,7 +182,7 @@ func (c *chooser) addNewConfig(f File, isConfig bool) (err error) {
 	}
 	if root, _ := yamltree.Parse(source.New("", f.Text)); root != nil && // Run reports bad YAML
 		!isConfig && !slices.ContainsFunc(root.Keys(), ic.IsSection) {
-		return f.fault(CodeNoConfig, "`"+f.Path+"` is not a config like the exported ones", "leave it out")
+		return f.fault(CodeNoConfig, "`"+f.Path+"` does not resemble the exported configs", "remove it from the command")
 	}
 	c.Files = append(c.Files, f)
 	return nil

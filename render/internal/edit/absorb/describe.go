@@ -31,7 +31,7 @@ func (r *run) printPlacements(placed []placement.Placed) {
 // noteBarriers writes a line for each new override that hides an inherited list.
 func (r *run) noteBarriers(all []tidy.Barrier) {
 	for _, b := range all {
-		fmt.Fprintln(&r.out, diag.Clean(fmt.Sprintf("note: `%s` in %s: edits of the inherited %s will not reach its cells",
+		fmt.Fprintln(&r.out, diag.Clean(fmt.Sprintf("note: `%s` in %s: its cells will no longer inherit changes to %s",
 			b.Directive, r.set.Shown(b.File), b.Path)))
 	}
 }
@@ -40,7 +40,7 @@ func (r *run) noteBarriers(all []tidy.Barrier) {
 // a subset of the cells.
 func (r *run) describeCells(p placement.Placed, describe func([]matrix.Cell) string) string {
 	img := p.Cells[0].Image
-	all := diag.Count(len(img.Cells), "cell")
+	all := diag.Count(r.now.w.CountCells(img, nil), "cell")
 	if len(r.now.w.Images) > 1 {
 		all += " of " + img.Name
 	}
@@ -54,7 +54,12 @@ func (r *run) describeCells(p placement.Placed, describe func([]matrix.Cell) str
 	for i, c := range p.Cells {
 		some[i] = c.Values
 	}
-	return fmt.Sprintf("in %d of %s: %s", len(some), all, describe(some))
+	stems := map[string]bool{}
+	for _, c := range some {
+		stems[matrix.Stem("", c)] = true
+	}
+	count := r.now.w.CountCells(img, func(c matrix.Cell) bool { return stems[matrix.Stem("", c)] })
+	return fmt.Sprintf("in %d of %s: %s", count, all, describe(some))
 }
 
 // describeLocations lists the first few source locations of the change p, as "file:line" or "file (removed)".

@@ -70,7 +70,7 @@ func (r *run) changeFormats(ctx context.Context) error {
 	for _, c := range r.now.configs {
 		format := r.newFormat(c)
 		if format != "" && (fileNameHasFormat(c.Cell.Image) || r.keepsOutputs) {
-			fmt.Fprintln(&r.out, diag.Clean(c.Output.File+": it is written for "+format+"; change `outputs` yourself"))
+			fmt.Fprintln(&r.out, diag.Clean(c.Output.File+": the config is for "+format+"; update `outputs` manually"))
 		} else if format != "" {
 			formats[c.Output.Slug] = format
 		}

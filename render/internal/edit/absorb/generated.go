@@ -50,7 +50,7 @@ func (n *renaming) renameGenerated(ctx context.Context) error {
 					change = old.Value + " → " + forms[k]
 				}
 				root = yamledit.With(root, yamledit.Keys("generated"), list)
-				fmt.Fprintf(&n.out, "generated: %s; change the step that makes it\n", change)
+				fmt.Fprintf(&n.out, "generated: %s; make the change in the step that generates it\n", change)
 			}
 			return root
 		}

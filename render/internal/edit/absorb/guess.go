@@ -88,8 +88,8 @@ func (r *run) badNameError(c *record) error {
 	help := "give its image an axis first, with `tailor add axis`, and use that in `fileName`"
 	for _, o := range slices.Backward(r.now.configs) {
 		if slices.Contains(c.Images, o.Cell.Image.Name) && len(o.Cell.Values) > 0 {
-			help = "call it `" + fileNamePattern(o) + "`, with values of letters, digits, `.` and `-`"
+			help = "rename it to match `" + fileNamePattern(o) + "`, with values made of letters, digits, `.` and `-`"
 		}
 	}
-	return c.fault(CodeNoCell, "no new cell would be named `"+filepath.Base(c.Path)+"`", help)
+	return c.fault(CodeNoCell, "the name `"+filepath.Base(c.Path)+"` does not match any possible new cell", help)
 }

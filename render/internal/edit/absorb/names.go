@@ -69,6 +69,9 @@ func cellsForFileName(name string, like render.Rendering) []matrix.Cell {
 			pattern = strings.Replace(pattern, "-"+p.Value+"-", "-${"+p.Axis+"}-", 1)
 			out = slices.Concat(out, matchCells(template.Ref(p.Axis), words, values),
 				matchCells(template.Ref(p.Axis), words+"-"+arch, values))
+			if prefix := like.Cell.Image.Name + "-"; !strings.HasPrefix(p.Value, prefix) { // the slug has that name already
+				out = append(out, matchCells(prefix+template.Ref(p.Axis), words, values)...)
+			}
 		}
 	}
 	out = append(out, matchCells(pattern, "-"+words+"-", values)...)

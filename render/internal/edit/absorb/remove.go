@@ -30,7 +30,7 @@ func (r *run) removeValue(ctx context.Context, image string, pair matrix.Pair) e
 		}
 	}
 	if gone != nil {
-		fmt.Fprintln(&r.out, "slugs that go: "+diag.JoinFirst(3, gone))
+		fmt.Fprintln(&r.out, "removed cells: "+diag.JoinFirst(3, gone))
 	}
 	if err := r.reopen(ctx, r.editor(image).RemoveValue(pair.Axis, pair.Value)); err != nil {
 		return err

@@ -69,7 +69,7 @@ func (n *renaming) renameValue(ctx context.Context, goals map[string]prove.Goal)
 			if n.slugAfterRename(c.Rendering) == c.Output.Slug && slices.Contains(c.Cell.Values, n.old) &&
 				slices.ContainsFunc(c.Parents, n.isNamedByAxis) {
 				n.images, again = append(n.images, c.Cell.Image.Name), true
-				fmt.Fprintf(&n.out, "%s names its parent by `%s`, and gets the new name too\n", c.Cell.Image.Name, n.old.Axis)
+				fmt.Fprintf(&n.out, "%s refers to its parent as `%s`, and is updated too\n", c.Cell.Image.Name, n.old.Axis)
 			}
 		}
 	}

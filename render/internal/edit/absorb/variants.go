@@ -22,8 +22,8 @@ func (r *run) changeVariants(ctx context.Context) error {
 	for _, c := range r.toRemove {
 		for _, o := range r.before.bySlug[c.oldSlug].Cell.Outputs {
 			if !isRemoved[o.Slug] {
-				return c.fault(CodeNoCell, "the cell of `"+c.Path+"` also makes `"+o.File+"`",
-					"delete and name that config too, or remove the format from `outputs`")
+				return c.fault(CodeNoCell, "the cell of `"+c.Path+"` also produces `"+o.File+"`",
+					"delete that config too and name it on the command line, or remove the format from `outputs`")
 			}
 		}
 	}
@@ -66,7 +66,7 @@ func (r *run) removeDeletedCells(image string) error {
 			return e.RemoveImage()
 		}
 		return first.fault(CodeNoCell, "`"+image+"` would have no cell left",
-			"remove the image yourself: it is defined in `"+r.set.Shown(e.Image.Path)+"`")
+			"remove the image manually; it is defined in `"+r.set.Shown(e.Image.Path)+"`")
 	}
 	return e.RemoveCells(cells)
 }
@@ -160,9 +160,9 @@ func (r *run) addition(c *record, like render.Rendering) axes.Addition {
 // noteBase prints where the base image of a new cell comes from, because a config does not specify it.
 func (r *run) noteBase(c *record, like render.Rendering) {
 	if arch, ok := c.cell.Value(matrix.ArchAxis); like.Base != nil && ok && arch != like.Cell.Arch {
-		r.printFor(c, "check that its `base:` is one for %s", arch)
+		r.printFor(c, "check that its `base:` is suitable for %s", arch)
 	} else if like.Base != nil && !like.Base.Span.IsZero() && layout.IsFragment(like.Base.Span.File.Path) {
-		r.printFor(c, "its `base:` follows that of %s", like.Output.File)
+		r.printFor(c, "its `base:` is derived from that of %s", like.Output.File)
 	}
 }
 

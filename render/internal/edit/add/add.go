@@ -14,7 +14,6 @@ import (
 	"tailor/internal/diag"
 	"tailor/internal/layout"
 	"tailor/internal/source"
-	"tailor/matrix"
 	"tailor/render"
 	"tailor/render/internal/edit/changeset"
 	"tailor/render/internal/edit/prove"
@@ -75,7 +74,7 @@ func (a *addition) add(ctx context.Context, what render.Arg) error {
 		a.report.Add(problem.Usage(what.Span, "cannot add `"+kind+"`", "write `image`, `axis` or `fragment`"))
 		return nil
 	}
-	a.report.Add(problem.Usage(what.Span, "`tailor add "+kind+"` takes "+takes[0],
+	a.report.Add(problem.Usage(what.Span, "`tailor add "+kind+"` needs "+takes[0],
 		"write `tailor add "+kind+" "+takes[1]+"`"))
 	return nil
 }
@@ -135,7 +134,11 @@ func (a *addition) target() *render.Image {
 		for _, img := range a.w.Images {
 			names = append(names, img.Name)
 		}
-		a.report.Add(diag.New(render.CodeUnknownName, name.Span, "unknown image `"+name.Value+"`",
+		message := "unknown image `" + name.Value + "`"
+		if diag.Nearest(name.Value, names) == "" { // the image was probably left out
+			message = "the workspace has " + diag.Count(len(names), "image") + ", and `" + name.Value + "` is none of them"
+		}
+		a.report.Add(diag.New(render.CodeUnknownName, name.Span, message,
 			diag.Suggest(name.Value, names, "name the image first: "+diag.Either(names))))
 		return nil
 	}
@@ -169,7 +172,7 @@ func (a *addition) image(ctx context.Context) error {
 	}
 	a.next(
 		[]string{"tailor render " + name.Value, "write its config"},
-		[]string{"tailor add axis " + name.Value + " edition home pro", "make two configs of it, one for each edition"})
+		[]string{"tailor add axis " + name.Value + " edition home pro", "turn it into two configs, one for each edition"})
 	return nil
 }
 
@@ -183,7 +186,7 @@ func (a *addition) fragment(ctx context.Context, img *render.Image) error {
 	for _, other := range img.Fragments {
 		if other.Path != fragment.Path && fragments.SameCondition(other, fragment) {
 			a.report.Add(diag.New(scaffold.CodeThere, source.NewPath(path.Join(img.Dir, other.Path)).Whole(),
-				"`"+other.Path+"` applies to the same cells as `"+fragment.Path+"` would", "write into the file that is there"))
+				"`"+other.Path+"` applies to the same cells as `"+fragment.Path+"` would", "edit the existing file instead"))
 		}
 	}
 	file := scaffold.Fragment(img.Dir, fragment)
@@ -192,14 +195,13 @@ func (a *addition) fragment(ctx context.Context, img *render.Image) error {
 	}
 	fmt.Fprintln(a.out, "created "+a.set.Shown(file.Path))
 	if fragment.Feature != "" && fragment.FeatureAt < 0 {
-		fmt.Fprintf(a.out, "it applies when `features:` of `%s` lists `%s`\n", img.Name, fragment.Feature)
-	} else {
-		cells := slices.DeleteFunc(slices.Clone(img.Cells), func(c matrix.Cell) bool { return !fragment.Matches(c) })
-		all := diag.Count(len(img.Cells), "cell")
-		fmt.Fprintf(a.out, "it applies to %d of %s: %s\n", len(cells), all, fragment.Reason())
+		fmt.Fprintf(a.out, "to enable it, add `%s` to `features:` in %s\n", fragment.Feature, a.set.Shown(img.Path))
+		return nil
 	}
+	all := diag.Count(a.w.CountCells(img, nil), "cell")
+	fmt.Fprintf(a.out, "it applies to %d of %s: %s\n", a.w.CountCells(img, fragment.Matches), all, fragment.Reason())
 	a.next(
-		[]string{"tailor explain " + img.Name, "show where it stands in the order of the merge"},
+		[]string{"tailor explain " + img.Name, "show its position in the merge order"},
 		[]string{"tailor validate", "check that every config renders"})
 	return nil
 }

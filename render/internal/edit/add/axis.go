@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"path"
 	"slices"
+	"strconv"
 	"strings"
 
 	"tailor/internal/diag"
@@ -51,7 +52,7 @@ func (a *addition) axis(ctx context.Context, img *render.Image) error {
 	now := slugsOf(after, grown)
 	format := "%s: new axis `%s` of `%s` with %s\n"
 	if known {
-		format = "%s: axis `%s` of `%s` also has %s now\n"
+		format = "%s: axis `%s` of `%s` now also has %s\n"
 	}
 	fmt.Fprintf(a.out, format, a.set.Shown(edit.Path()), axis.Value, img.Name, diag.List(source.Values(values)))
 	if len(before) > 0 && len(now) > 0 { // otherwise they are not known
@@ -62,7 +63,7 @@ func (a *addition) axis(ctx context.Context, img *render.Image) error {
 	}
 	pair := axis.Value + "=" + values[len(values)-1].Value
 	a.next(
-		[]string{"tailor add fragment " + img.Name + " " + pair, "make the file for what differs there"},
+		[]string{"tailor add fragment " + img.Name + " " + pair, "create a fragment for that value"},
 		[]string{"tailor validate", "check that every config renders"})
 	return nil
 }
@@ -97,9 +98,14 @@ func slugChange(before, now []string) string {
 	fresh := slices.DeleteFunc(slices.Clone(now), load.SlugSet(before))
 	switch {
 	case len(gone) > 0:
-		return "slugs change: " + diag.JoinFirst(1, gone) + " out, " + diag.JoinFirst(1, fresh) + " in"
+		return diag.Count(len(gone), "slug") + " removed: " + diag.JoinFirst(1, gone) + "; " + addedSlugs(fresh)
 	case len(fresh) > 0:
-		return "existing slugs stay the same; new slugs: " + diag.JoinFirst(1, fresh)
+		return "existing slugs are unchanged; " + addedSlugs(fresh)
 	}
-	return "slugs stay the same: `selectors:` or `skip` leaves out the new cells"
+	return "no slugs were added, because `selectors:` or `skip` excludes the new cells"
+}
+
+// addedSlugs counts the new slugs, and names the first.
+func addedSlugs(fresh []string) string {
+	return strconv.Itoa(len(fresh)) + " added: " + diag.JoinFirst(1, fresh)
 }

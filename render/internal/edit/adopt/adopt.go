@@ -127,12 +127,12 @@ func (im *Import) read(ctx context.Context) error {
 		im.Report.Add(img.SetAxes(im.FileName)...)
 		im.Images = append(im.Images, img)
 		if name := path.Join(dir, layout.Image); exists(im.onDisk(name)) {
-			help := "tailor needs this name for the definition of the image: rename the file"
+			help := "rename the file, because tailor needs this name for the definition of the image"
 			if isImage(im.onDisk(name)) {
 				help = "`tailor absorb` adds a config to that image; to import again, move it and its `by-*` directories away"
 			}
 			im.Report.Add(diag.New(changeset.CodeExists, source.NewPath(name).Whole(),
-				"`"+im.Set.Shown(name)+"` is there already", help))
+				"`"+im.Set.Shown(name)+"` already exists", help))
 		}
 	}
 	return nil

@@ -95,7 +95,7 @@ func (im *Import) checkExcluded(exclude *yamltree.Node) {
 		for _, img := range im.Images {
 			if layout.Matches(entry.Value, img.Dir) {
 				im.Report.Add(diag.New(render.CodeNotTaken, entry.Span,
-					"`"+im.Place.Marker+"` leaves out an image in `"+img.Dir+"`",
+					"`"+im.Place.Marker+"` would exclude an image in `"+img.Dir+"`",
 					"change this entry, or import only the other directories"))
 			}
 		}

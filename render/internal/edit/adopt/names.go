@@ -56,11 +56,11 @@ func (im *Import) useName(isTaken bool) {
 		im.Report.Add(render.BadName(name))
 	case len(im.Images) > 1:
 		im.Report.Add(diag.New(importer.CodeNotOne, name.Span,
-			"the configs lie in "+strconv.Itoa(len(im.Images))+" directories, and each becomes an image",
-			"leave out `--image`, or import one directory at a time"))
+			"the configs are in "+strconv.Itoa(len(im.Images))+" directories, and each directory becomes a separate image",
+			"omit `--image`, or import one directory at a time"))
 	case isTaken:
 		im.Report.Add(diag.New(render.CodeDuplicateName, name.Span, "two images would be named `"+name.Value+"`",
-			"choose another name: it starts every slug"))
+			"choose another name, since every slug starts with it"))
 	default:
 		im.Images[0].Name = name.Value
 	}

@@ -75,15 +75,15 @@ func (im *Import) config(arg render.Arg) []importer.Config {
 	_, configs, _, faults := importer.Read([]render.Arg{arg})
 	switch place, err := render.Find(filepath.Dir(arg.Value)); {
 	case configs == nil && ic.IsConfig(parse(arg.Value)):
-		im.Report.Add(diag.New(importer.CodeNoConfig, arg.Span, "the config `"+im.Set.Shown(name)+"` has a name that "+
-			"tailor needs", "rename it: `image.yaml`, `tailor.yaml` and `by-*` directories define a workspace"))
+		im.Report.Add(diag.New(importer.CodeNoConfig, arg.Span, "the config `"+im.Set.Shown(name)+
+			"` has a name that tailor reserves", "rename it: `image.yaml`, `tailor.yaml` and `by-*` directories define a workspace"))
 	case configs == nil:
 		im.Skipped[name] = "it is not a config"
 	case isLink(arg.Value): // export would not write it
 		im.Skipped[name] = "it is a symbolic link"
 	case err == nil && !place.Standalone && place.Dir != im.Place.Dir:
 		im.Report.Add(diag.New(importer.CodeNotOne, arg.Span, "`"+arg.Value+"` is in another workspace",
-			"import it with a command of its own"))
+			"import it with a separate command"))
 	case configs[0].File != nil:
 		configs[0].File.Path, configs[0].Dir = name, path.Dir(name) // diagnostics have paths in the workspace
 		im.Report.Add(faults...)
@@ -125,12 +125,12 @@ func (im *Import) enters(dir string, isNamed bool) bool {
 	switch {
 	case path.Base(dir) == ".git" || strings.HasPrefix(path.Base(dir)+"-", bundle.Reserved):
 	case dir != "." && has(layout.Workspace):
-		im.Skipped[dir] = "it is another workspace"
+		im.Skipped[dir] = "it belongs to another workspace"
 	case !isNamed && has(".git"):
-		im.Skipped[dir] = "it is another repository"
+		im.Skipped[dir] = "it belongs to another repository"
 	case !isNamed && has(render.OutputManifest) && !has(layout.Image):
 	case isImage(im.onDisk(path.Join(dir, layout.Image))):
-		im.Skipped[dir] = "it has an image already; absorb takes new configs there"
+		im.Skipped[dir] = "it already has an image; use absorb to add configs there"
 		if im.before == nil {
 			im.lone = append(im.lone, dir)
 		}
@@ -156,7 +156,7 @@ func (im *Import) takes(name string) bool {
 	file := source.New(name, raw)
 	takes, why := judge(file)
 	if takes && file.IsGenerated() {
-		takes, why = false, "a program generates it"
+		takes, why = false, "it is a generated file"
 	}
 	if takes && path.Ext(name) != ext {
 		takes, why = false, "its name must end with `"+ext+"` in lower case"

@@ -22,14 +22,14 @@ func CheckRename(img *render.Image, axis, value, name render.Arg) []diag.Diagnos
 	old, _ := img.Matrix.Axis(axis.Value)
 	switch isAxis := value.Value == ""; {
 	case axis.Value == matrix.ArchAxis || isAxis && name.Value == matrix.ArchAxis:
-		return refuse(axis, "the axis `arch` decides the architecture, so a new name would give other images",
+		return refuse(axis, "the axis `arch` selects the architecture, so it and its values cannot be renamed",
 			"use `tailor add axis` and `tailor remove` to change the architectures")
 	case isAxis && slices.Contains(img.Matrix.AxisNames(), name.Value):
-		return refuse(name, "`"+img.Name+"` has an axis `"+name.Value+"` already", "choose another name")
+		return refuse(name, "`"+img.Name+"` already has an axis `"+name.Value+"`", "choose another name")
 	case isAxis:
 		return img.CheckAxis(name, []render.Arg{{Value: old.Values[0]}})
 	case slices.Contains(old.Values, name.Value):
-		return refuse(name, "axis `"+axis.Value+"` has a value `"+name.Value+"` already",
+		return refuse(name, "axis `"+axis.Value+"` already has a value `"+name.Value+"`",
 			"choose another name, or remove one of the two with `tailor remove`")
 	}
 	_, faults := matrix.New([]matrix.Axis{matrix.NewAxis(axis, name)})

@@ -111,8 +111,9 @@ func (e Editor) checkNeighbors(from, to string) error {
 		}
 		if f, faults := fragments.Parse(relpath.Local(other.Dir, to), fragments.Image{Matrix: other.Matrix}); f == nil {
 			return new(diag.New(faults[0].Code, source.NewPath(from).Whole(),
-				"`"+other.Name+"` has this fragment too, and cannot have it as `"+e.Set.Shown(to)+"`: "+faults[0].Message,
-				"change both images yourself, or first give each a directory of its own"))
+				"`"+other.Name+"` uses this fragment too, so it cannot be renamed to `"+e.Set.Shown(to)+"`: "+
+					faults[0].Message,
+				"change both images manually, or first move them into separate directories"))
 		}
 	}
 	return nil

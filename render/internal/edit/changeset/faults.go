@@ -20,7 +20,7 @@ const (
 
 // The errors for which [Set.Fault] has a specific message or help.
 var (
-	ErrChanged = errors.New("it was changed meanwhile")
+	ErrChanged = errors.New("it changed while tailor was running")
 	ErrLink    = errors.New("it is a symbolic link")
 
 	errNoDirectory = errors.New("no directory")
@@ -33,16 +33,17 @@ func (s *Set) Fault(name string, err error) *diag.Diagnostic {
 	shown := s.Shown(name)
 	cause := diag.Cause(err)
 	code, message := output.CodeWrite, "cannot write `"+shown+"`: "+cause
-	help := "nothing was written: free some space, or make it writable, and run tailor again"
+	help := diag.WriteHelp(err) + "; nothing was written"
 	switch {
 	case errors.Is(err, yamledit.ErrUnsupportedForm):
-		code, help = CodeUneditable, "nothing was written: make the change in this file yourself"
+		code, help = CodeUneditable, "nothing was written; edit this file manually"
 	case errors.Is(err, errJournal):
 		code, message, help = CodeUneditable, "`"+shown+"` is damaged", "check your sources, and remove this file"
 	case errors.Is(err, ErrLink):
-		code, message, help = CodeUneditable, "`"+shown+"` is a symbolic link", "edit the file that it leads to"
+		code, message, help = CodeUneditable, "`"+shown+"` is a symbolic link", "edit the file that it points to"
 	case errors.Is(err, ErrChanged):
-		code, message, help = CodeUneditable, "`"+shown+"` was changed meanwhile", "nothing was written: run `tailor` again"
+		code, message, help = CodeUneditable, "`"+shown+"` changed while tailor was running",
+			"nothing was written; run the command again"
 	case errors.Is(err, errNoDirectory):
 		code, message = CodeExists, "`"+shown+"` already exists, and is not a directory"
 		help = "move it away, or choose another name or directory"
@@ -51,13 +52,15 @@ func (s *Set) Fault(name string, err error) *diag.Diagnostic {
 		help = "move it away, or choose another name or directory"
 		if path.Base(name) == layout.Workspace {
 			help = "add an image to its workspace with `tailor add image NAME`, or choose another directory"
+		} else if name == layout.Image { // its name does not depend on that of the image
+			help = "move it away, or run this command in another directory"
 		} else if layout.IsFragment(name) {
-			help = "write into the file that is there, or move it away"
+			help = "edit the existing file instead, or move it away"
 		}
 	case errors.Is(err, errGit):
-		help = "nothing was written: choose another name or directory"
+		help = "nothing was written; choose another name or directory"
 	case cause == diag.LeadsOutside:
-		help = "nothing was written: remove the link, or choose another name or directory"
+		help = "nothing was written; remove the link, or choose another name or directory"
 	}
 	d := diag.New(code, source.NewOutputPath(shown).Whole(), message, help)
 	return &d

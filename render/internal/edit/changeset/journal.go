@@ -33,9 +33,9 @@ func (s *Set) Unfinished() (found []diag.Diagnostic) {
 			return nil
 		}
 		d := diag.Warn(render.CodeUnfinished, source.NewPath(Journal).Whole(),
-			"a command that changes the sources was stopped, or is still at work",
-			"run that command again, or `tailor absorb`: either first takes back a half-made change; "+
-				"to keep the files as they are, remove `"+s.Shown(Journal)+"`")
+			"a command that changes the sources was interrupted, or is still running",
+			"run that command again, or `tailor absorb`; both roll back the incomplete change first. To keep the files as "+
+				"they are, delete `"+s.Shown(Journal)+"`")
 		if p := progressOf(root, changes); err != nil {
 			d.Help = "this file is damaged: check your sources, and remove it"
 		} else if p.isHalfApplied() {
@@ -68,7 +68,7 @@ func CheckHalfCreated(dir string, found render.Place) error {
 		makes := func(c Change) bool { return c.Before == nil && slices.Contains(markers, c.Path) }
 		if up != found.Dir && slices.ContainsFunc(changes, makes) {
 			return new(diag.New(render.CodeUnfinished, source.NewOutputPath(relpath.FromCwd(name)).Whole(),
-				"a command that makes this workspace was stopped, or is still at work",
+				"a command that creates this workspace was interrupted, or is still running",
 				"run that `tailor import` or `tailor init` again; to keep the files as they are, remove `"+
 					relpath.FromCwd(name)+"`"))
 		}
@@ -129,7 +129,7 @@ func (c Change) reversed() Change {
 func (s *Set) progressNotes(p progress) (notes []string) {
 	for i, files := range [][]Change{p.applied, p.pending, p.editedSince} {
 		if len(files) > 0 {
-			notes = append(notes, []string{"it has changed ", "it has not come to ", "somebody has saved "}[i]+
+			notes = append(notes, []string{"already written: ", "not written yet: ", "edited since then: "}[i]+
 				s.listPaths(files))
 		}
 	}

@@ -41,26 +41,26 @@ func (s *Set) recoverRun(ctx context.Context, root *os.Root, notify func(string)
 		return nil
 	}
 	p := progressOf(root, changes)
-	did := "removed the journal of a stopped run; the sources stay as they are"
+	did := "removed the journal of an interrupted command; the sources are unchanged"
 	if p.isHalfApplied() {
 		if why, help := s.rollbackObstacle(ctx, p); why != "" {
 			d := diag.New(render.CodeUnfinished, source.NewPath(Journal).Whole(),
-				"a stopped run has changed a part of the sources, and "+why,
-				help+" finish or revert the change yourself, then remove `"+s.Shown(Journal)+"`")
+				"an interrupted command changed only some of the sources, and "+why,
+				help+" finish or revert the change manually, then delete `"+s.Shown(Journal)+"`")
 			d.Notes = s.progressNotes(p)
 			return &d
 		}
 		if err := s.undo(ctx, root, changes); err != nil {
 			return err
 		}
-		did = "took back what a stopped run did to " + s.listPaths(p.applied)
+		did = "rolled back the changes of an interrupted command to " + s.listPaths(p.applied)
 	}
 	if err := closeJournal(root, changes); err != nil {
 		return s.Fault(Journal, err)
 	}
 	notify(did)
 	if len(p.editedSince) > 0 {
-		notify("check what was saved since that run, which stays: " + s.listPaths(p.editedSince))
+		notify("these files were edited since then and were not rolled back, so check them: " + s.listPaths(p.editedSince))
 	}
 	return nil
 }
@@ -75,14 +75,14 @@ func (s *Set) rollbackObstacle(ctx context.Context, p progress) (why, help strin
 	}
 	for _, dir := range slices.Sorted(maps.Keys(byRepository)) {
 		if is, err := s.isCommitted(ctx, dir, byRepository[dir]); err != nil {
-			return "git cannot tell whether that part is committed: " + err.Error(), "repair git and run this again; or"
+			return "git cannot tell whether those changes are committed: " + err.Error(), "repair git and run this again; or"
 		} else if is {
-			return "that part is committed", "tailor takes back no commit:"
+			return "those changes are committed", "tailor does not undo commits, so"
 		}
 	}
 	// rolling back only the other files would lose a value that was moved out of an edited one
 	if p.appliedThenEdited != nil {
-		return "that part was edited since", "undo the edit of " + s.listPaths(p.appliedThenEdited) +
+		return "those files have been edited since", "undo the edit of " + s.listPaths(p.appliedThenEdited) +
 			" and run this again; or"
 	}
 	return "", ""
@@ -124,7 +124,7 @@ func (s *Set) undo(ctx context.Context, root *os.Root, changes []Change) error {
 	err := s.apply(context.WithoutCancel(ctx), root, back)
 	if d, ok := errors.AsType[*diag.Diagnostic](err); ok {
 		d.Notes = s.progressNotes(progressOf(root, changes))
-		d.Help = "the sources are half changed: fix this and run the command again, which first takes that back"
+		d.Help = "the change is incomplete; fix this and run the command again, which rolls it back first"
 	}
 	return err
 }

@@ -48,7 +48,7 @@ func (p *proof) checkCells() error {
 	p.checkStaleConfigs()
 	p.checkExportDir()
 	for _, name := range slices.Sorted(maps.Keys(p.affected)) {
-		p.note("through %s this also changes %s", name, strings.Join(slices.Compact(p.affected[name]), ", "))
+		p.note("also affects %[2]s, which reads %[1]s", name, strings.Join(slices.Compact(p.affected[name]), ", "))
 	}
 	return p.refused()
 }
@@ -56,7 +56,7 @@ func (p *proof) checkCells() error {
 // noteSkipped mentions a new config whose cell is skipped.
 func (p *proof) noteSkipped(goal Goal, c *bundle.Config) {
 	if goal.Config != nil && p.after.skipped[c.Cell] {
-		p.note("`skip` leaves out %s, so only a command that names it writes it", c.Output.Slug)
+		p.note("%s has `skip`, so it is only written if you select it by name", c.Output.Slug)
 	}
 }
 
@@ -111,11 +111,11 @@ func (g Goal) isUnchanged(at string, was, now *yamltree.Node) bool {
 // refuseCell records a refusal because the edit would also affect the cell c of s. verb says how, such as "add" or
 // "remove".
 func (p *proof) refuseCell(s *snapshot, c *bundle.Config, verb string) {
-	message := "the new sources would also " + verb + " `" + c.Output.Slug + "`"
+	message := "this change would also " + verb + " `" + c.Output.Slug + "`"
 	for _, o := range c.Cell.Outputs {
 		if edited := p.Goals[o.Slug].File; edited != "" && o != c.Output {
 			p.refuse(diag.New(CodeUnproved, source.NewOutputPath(edited).Whole(), message,
-				"make the same edit in `"+c.Output.File+"`: the outputs of a cell have one config"))
+				"make the same edit in `"+c.Output.File+"`, because all outputs of a cell share one config"))
 			return
 		}
 	}

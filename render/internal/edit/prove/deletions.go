@@ -28,9 +28,9 @@ func (p *proof) deleteUnused(ctx context.Context) (err error) {
 	for _, name := range unused {
 		switch why := p.reasonToKeep(name, readers, kept, ignored); {
 		case why != "":
-			p.note("nothing includes %s any more; it stays, because %s", p.set.Shown(name), why)
+			p.note("%s is no longer included, but was not deleted because %s", p.set.Shown(name), why)
 		case !p.Unused[name]:
-			p.note("nothing includes %s any more; it stays", p.set.Shown(name))
+			p.note("%s is no longer included, but was not deleted", p.set.Shown(name))
 		default:
 			if err := p.set.Delete(name); err != nil {
 				return err
@@ -50,7 +50,7 @@ func (p *proof) reasonToKeep(name string, readers, kept, ignored map[string]bool
 	text, _ := p.set.Read(name) // the workspace has read it
 	switch own, unseen := p.set.Absolute(name), p.unseenReader(name); {
 	case readers[own]:
-		return "an image has it as an input"
+		return "it is an input of an image"
 	case own != render.WithoutLinks(own):
 		return "it is a link"
 	case len(p.after.renderErrors) > 0:
@@ -102,7 +102,7 @@ func (p *proof) noteLostComments() {
 	kept := p.after.commentSet()
 	for _, c := range p.set.Changes() {
 		if lost := p.lostComments(c.Path, c.Before, kept); len(lost) > 0 {
-			p.note("these comments leave %s:", p.set.Shown(c.Path))
+			p.note("these comments were removed from %s:", p.set.Shown(c.Path))
 			for _, line := range lost {
 				fmt.Fprintln(&p.notes, "  "+diag.Clean(line))
 			}

@@ -12,7 +12,7 @@ import (
 )
 
 // UnwrittenNote is the note for an error that only the pending sources have.
-const UnwrittenNote = "the sources would have this error afterwards, so nothing was written"
+const UnwrittenNote = "the change would cause this error, so nothing was written"
 
 // checkErrors returns the render errors that the edit has caused, and adds notes about the other ones.
 func (p *proof) checkErrors() error {
@@ -78,9 +78,9 @@ func (p *proof) triageErrors(before, after []diag.Diagnostic, isCaused func(d di
 		case isCaused(d, isNew):
 			caused = append(caused, p.atEditedConfig(d))
 		case isNew:
-			fresh = append(fresh, "left to fix: "+oneLine(d))
+			fresh = append(fresh, "you need to fix: "+oneLine(d))
 		default:
-			old = append(old, "still to fix: "+oneLine(d))
+			old = append(old, "existing error: "+oneLine(d))
 		}
 	}
 	lines := slices.Concat(fresh, old)

@@ -105,9 +105,10 @@ func (p *proof) checkBaseCell(c inputDiff) {
 	case c.Old.Config == nil && p.Kind != Import &&
 		!yamltree.Equal(baseConfig(was, c.Old.Path), baseConfig(now, c.New.Path)):
 		p.refuse(diag.New(CodeUnproved, source.NewPath(name).Whole(), "`"+c.New.Config.Output.Slug+
-			"` would take the place of `"+p.set.Shown(name)+"`, a base config of `"+now.Output.Slug+"`",
-			"choose another name, or make a cell of that file with `"+shell.Join([]string{"tailor", "absorb",
-				p.set.Shown(name)})+"`"))
+			"` would overwrite `"+p.set.Shown(name)+"`, a base config of `"+now.Output.Slug+"`",
+			"choose another name, or turn that file into a cell with `"+
+				shell.Join([]string{"tailor", "absorb",
+					p.set.Shown(name)})+"`"))
 	default:
 		p.markAffected(now, name)
 	}
@@ -137,10 +138,12 @@ func (p *proof) checkParents(goal Goal, was, now *bundle.Config) {
 			p.affected[through] = append(p.affected[through], now.Output.Slug)
 		case i >= 0 || goal.Config != nil:
 		case p.Kind.addsCells() || p.Goals[slug].Config != nil:
-			p.note("left to fix: %s is no longer made from %s", now.Output.Slug, slug)
+			p.note("you need to fix: %s is no longer built from %s", now.Output.Slug, slug)
 		default:
-			p.refuse(diag.New(CodeUnproved, old.At.Span, "`"+was.Output.Slug+"` would no longer be made from `"+slug+"`",
-				"first remove that cell, or give it another base; to rename, write the value out in the slug that names it"))
+			p.refuse(diag.New(CodeUnproved, old.At.Span,
+				"`"+was.Output.Slug+"` would no longer be built from `"+slug+"`",
+				"first remove that cell or give it another base; for a rename, first replace `${...}` in its `base` with the "+
+					"literal value"))
 		}
 	}
 }
@@ -201,7 +204,7 @@ func (p *proof) checkWriteToInput(c *bundle.Config, written changeset.Change, is
 	case written.After == nil:
 		verb = "delete"
 	case written.Before == nil:
-		verb, help = "create", "if that image may have the file, make it yourself first, as a copy of the one it stands for"
+		verb, help = "create", "if that image should use the file, first create it as a copy of the file that it replaces"
 	}
 	p.refuse(unproved("this would "+verb+" `"+p.set.Shown(written.Path)+"`, an input of `"+c.Output.Slug+"`", help),
 		written.Path)
@@ -209,5 +212,6 @@ func (p *proof) checkWriteToInput(c *bundle.Config, written changeset.Change, is
 
 func (p *proof) refuseLostFile(c *bundle.Config, name string) {
 	p.refuse(diag.New(CodeUnproved, source.NewPath(c.Cell.Image.Path).Whole(),
-		"`"+c.Output.Slug+"` would lose `"+p.set.Shown(name)+"`", "first change or remove the path that names this file"))
+		"`"+c.Output.Slug+"` would lose `"+p.set.Shown(name)+"`", "first change or remove the path that refers "+
+			"to this file"))
 }

@@ -60,11 +60,11 @@ func (p *proof) checkUnseen() error {
 func (p *proof) unseenReader(name string) string {
 	switch other := cmp.Or(p.enclosingProject(name, layout.Workspace), p.enclosingProject(name, ".git")); {
 	case len(p.hidden) > 0:
-		return "what the sparse checkout hides may read it"
+		return "a file outside the sparse checkout may read it"
 	case p.matchingPrefix(name, p.after.Unlisted...) != nil || p.matchingPrefix(name, p.after.Guessed...) != nil:
 		return "an image may read it " + byUnlistedPath
 	case p.after.isNamedInSources(name):
-		return "a source still names it"
+		return "a source file still refers to it"
 	case p.excludedMayRead(name):
 		return "an image in `images.exclude` may read it"
 	case other != "":
@@ -99,7 +99,7 @@ func (p *proof) enclosingProject(name, marker string) string {
 	return p.set.Shown(dir)
 }
 
-const byUnlistedPath = "by a path that is computed or absolute, or with the whole directory"
+const byUnlistedPath = "through a computed or absolute path, or as part of its directory"
 
 // matchingPrefix returns the first of starts that is a prefix of the path of the file name, or nil.
 func (p *proof) matchingPrefix(name string, starts ...bundle.PathStart) *bundle.PathStart {
@@ -129,7 +129,7 @@ func (p *proof) checkSparse() {
 		hidden := ""
 		switch {
 		case slices.Contains(p.hidden, c.Path):
-			p.refuse(unproved("`"+p.set.Shown(c.Path)+"` exists, but the sparse checkout hides it", help), c.Path)
+			p.refuse(unproved("`"+p.set.Shown(c.Path)+"` exists, but is outside the sparse checkout", help), c.Path)
 		case layers == nil || p.Kind.addsCells():
 		case p.isShared(c):
 			hidden = layers[0]
@@ -137,12 +137,12 @@ func (p *proof) checkSparse() {
 			hidden = partial[layout.ImageDir(c.Path)]
 		}
 		if hidden != "" {
-			p.refuse(unproved("a change of `"+p.set.Shown(c.Path)+"` may reach `"+p.set.Shown(hidden)+
-				"`, which the sparse checkout hides", help), c.Path)
+			p.refuse(unproved("changing `"+p.set.Shown(c.Path)+"` may affect `"+p.set.Shown(hidden)+
+				"`, which is outside the sparse checkout", help), c.Path)
 		}
 	}
 	if layers != nil && len(p.changes) > 0 {
-		p.note("not checked, because the sparse checkout hides it: %s", diag.JoinFirst(1, layers))
+		p.note("not checked, because it is outside the sparse checkout: %s", diag.JoinFirst(1, layers))
 	}
 }
 
