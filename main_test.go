@@ -3,11 +3,13 @@ package main
 import (
 	"errors"
 	"flag"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
 	"strconv"
+	"strings"
 	"syscall"
 	"testing"
 	"time"
@@ -15,6 +17,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"tailor/internal/dev/long"
+	"tailor/internal/dev/terminal"
 )
 
 // update rewrites the expected output in scripts with what tailor prints now.
@@ -53,7 +56,7 @@ func scripts(workers string) testscript.Params {
 		RequireExplicitExec: true,
 		RequireUniqueNames:  true,
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
-			"exits": exits, "gitinit": gitinit, "begin": begin, "soon": soon, "end": end,
+			"exits": exits, "gitinit": gitinit, "begin": begin, "soon": soon, "end": end, "onscreen": onscreen,
 		},
 		Setup: func(env *testscript.Env) error {
 			env.Values[backgroundKey{}] = &background{}
@@ -147,12 +150,8 @@ func begin(ts *testscript.TestScript, neg bool, args []string) {
 	log, err := os.Create(ts.MkAbs(args[0]))
 	ts.Check(err)
 	defer log.Close()
-	cmd := exec.Command(inPath(ts, args[1]), args[2:]...)
-	cmd.Dir, cmd.Stdout, cmd.Stderr = ts.MkAbs("."), log, log
-	cmd.Env = os.Environ()
-	for _, name := range []string{"PATH", "TMPDIR", "GIT_CONFIG_GLOBAL", "GIT_CONFIG_NOSYSTEM"} {
-		cmd.Env = append(cmd.Env, name+"="+ts.Getenv(name))
-	}
+	cmd := command(ts, args[1:])
+	cmd.Stdout, cmd.Stderr = log, log
 	ts.Check(cmd.Start())
 	b := ts.Value(backgroundKey{}).(*background)
 	*b = background{cmd, make(chan error, 1)}
@@ -196,6 +195,57 @@ func soon(ts *testscript.TestScript, neg bool, args []string) {
 	}
 	text, _ := os.ReadFile(name) // whatever is there
 	ts.Fatalf("%s has no text like %s:\n%s", args[0], args[1], text)
+}
+
+// onscreen is the script command `onscreen [-wide] CODE PROGRAM ARGS...`: it runs a program on a terminal of 80
+// columns. It fails if the program exits with another code, if the screen is garbled or, without -wide, if a row does
+// not fit. The screen becomes stdout, and the screen with its colors becomes stderr.
+func onscreen(ts *testscript.TestScript, neg bool, args []string) {
+	wide := len(args) > 0 && args[0] == "-wide"
+	if wide {
+		args = args[1:]
+	}
+	if neg || len(args) < 2 {
+		ts.Fatalf("usage: onscreen [-wide] CODE PROGRAM ARGS...")
+	}
+	cmd := command(ts, args[1:])
+	cmd.Env = append(cmd.Env, "TERM=xterm", "NO_COLOR="+ts.Getenv("NO_COLOR"), "GITHUB_ACTIONS=")
+	screen, err := terminal.Run(cmd)
+	fmt.Fprint(ts.Stdout(), screen.Text)
+	fmt.Fprint(ts.Stderr(), screen.Colored)
+	ts.Check(err)
+	if !wide && len(screen.TooWide) > 0 {
+		ts.Fatalf("these rows do not fit:\n%s", strings.Join(screen.TooWide, "\n"))
+	}
+	if got := strconv.Itoa(cmd.ProcessState.ExitCode()); got != args[0] {
+		ts.Fatalf("%s exits %s, want %s\n%s", args[1], got, args[0], screen.Text)
+	}
+}
+
+// TestEveryCommandOnScreen holds that the script for the terminal runs every command.
+func TestEveryCommandOnScreen(t *testing.T) {
+	t.Parallel()
+	script, err := os.ReadFile("testdata/script/terminal.txtar")
+	helps, _ := filepath.Glob("internal/cli/help/*.txt")
+	if err != nil || len(helps) == 0 {
+		t.Fatal("the script or the help texts are missing: ", err)
+	}
+	for _, help := range helps {
+		name := strings.TrimSuffix(filepath.Base(help), ".txt")
+		if !regexp.MustCompile(`(?m)^onscreen .* ` + name + `\b`).Match(script) {
+			t.Errorf("no line runs `%s` on a terminal", name)
+		}
+	}
+}
+
+// command returns the command for a program and its arguments, in the directory and the environment of a script.
+func command(ts *testscript.TestScript, args []string) *exec.Cmd {
+	cmd := exec.Command(inPath(ts, args[0]), args[1:]...)
+	cmd.Dir, cmd.Env = ts.MkAbs("."), os.Environ()
+	for _, name := range []string{"PATH", "TMPDIR", "GIT_CONFIG_GLOBAL", "GIT_CONFIG_NOSYSTEM"} {
+		cmd.Env = append(cmd.Env, name+"="+ts.Getenv(name))
+	}
+	return cmd
 }
 
 // inPath finds a program as scripts do.

@@ -39,7 +39,8 @@ func (i *Image) loadInclude(directive string, n *yamltree.Node) (id string, root
 		id = doc.file.Path
 		root, f.diags = yamltree.Text(doc.file)
 	case doc.looksLikePlainText():
-		f.fail(CodeIncludeText, n, "`"+n.Value+"` contains plain text, not YAML", "use `$text` in place of `"+directive+"` to read it as a string")
+		f.fail(CodeIncludeText, n, "`"+n.Value+"` contains plain text, not YAML",
+			"use `$text` in place of `"+directive+"` to read it as a string")
 	default:
 		id = doc.file.Path
 		root, f.diags = doc.parse()

@@ -65,7 +65,9 @@ func (c Config) missingFault(r *Rule, path yamltree.Path, n *yamltree.Node, want
 	}
 	step := want.Below("")
 	name := want.Below(displayPath(path))
-	d := diag.Diagnostic{Code: CodeMissing, Path: name, Message: "`" + name + "` is missing", Help: "add it, or remove the rule"}
+	d := diag.Diagnostic{
+		Code: CodeMissing, Path: name, Message: "`" + name + "` is missing", Help: "add it, or remove the rule",
+	}
 	text := "it has no `" + step + "`"
 	if kind := containerKind(want); n.Kind != kind {
 		text = "this is " + directives.Shown(n)

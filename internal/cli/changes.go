@@ -2,10 +2,10 @@ package cli
 
 import (
 	"fmt"
-	"io"
 	"path/filepath"
 
 	"tailor/internal/diag"
+	"tailor/internal/screen"
 	"tailor/render/engine"
 	"tailor/render/output"
 )
@@ -77,10 +77,10 @@ func (s *run) printCounts(changes *output.Changes, classify func(*output.Change)
 
 // printFileActions prints what was done, or would be done, with each file below dir. It skips unchanged files unless
 // withUnchanged is true.
-func printFileActions(to io.Writer, changes *output.Changes, dir string, withUnchanged bool) {
+func printFileActions(to screen.Writer, changes *output.Changes, dir string, withUnchanged bool) {
 	for _, ch := range changes.Files {
 		if ch.Status != output.Unchanged || withUnchanged {
-			fmt.Fprintf(to, "%-9s  %s\n", fileAction(ch), diag.Clean(filepath.Join(dir, ch.Path)))
+			fmt.Fprint(to, to.Fit(fmt.Sprintf("%-9s  %s\n", fileAction(ch), diag.Clean(filepath.Join(dir, ch.Path)))))
 		}
 	}
 }

@@ -20,6 +20,7 @@ func (s *run) importConfigs(ctx context.Context) error {
 // suggestImport recommends `tailor import` below the main help, if the current directory has configs but no workspace.
 func (s *run) suggestImport() {
 	if _, err := render.Find("."); err != nil && importer.ConfigsIn(".") {
-		s.printText(diag.KeepLocation(s.style, "\nThere are configs here. To turn them into an image, run `tailor import .`.\n"))
+		const advice = "\nThere are configs here. To turn them into an image, run `tailor import .`.\n"
+		s.printText(diag.KeepLocation(s.style, advice))
 	}
 }

@@ -21,7 +21,8 @@ func (s *run) watch(ctx context.Context) {
 			s.printWriteSummary(r, !isRerun)
 		}
 		var problems strings.Builder
-		_ = round.Diagnostics.Print(screen.Writer{Writer: &problems, Terminal: s.err.Terminal}, s.style) // a Builder does not fail
+		to := screen.Writer{Writer: &problems, Terminal: s.err.Terminal}
+		_ = round.Diagnostics.Print(to, s.style) // a Builder does not fail
 		line := ""
 		switch {
 		case s.isOn("quiet"):

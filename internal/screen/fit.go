@@ -63,7 +63,10 @@ func (t Terminal) firstMoved(r row) int {
 func wrapsIn(field string, width int) bool {
 	tooWide := func(part string) bool { return trimmedWidth(part) > width }
 	return width >= minColumn && !slices.ContainsFunc(splitPhrases(field), func(phrase string) bool {
-		return tooWide(phrase) && (strings.Contains(phrase, "`") || slices.ContainsFunc(strings.SplitAfter(phrase, ","), tooWide))
+		if strings.Contains(phrase, "`") {
+			return tooWide(phrase)
+		}
+		return slices.ContainsFunc(strings.SplitAfter(phrase, ","), tooWide)
 	})
 }
 

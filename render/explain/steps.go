@@ -84,7 +84,8 @@ func (l layout) itemsText(list []item) string {
 	var out strings.Builder
 	for from, to := 0, 1; from < len(list); to++ {
 		if first := list[from]; to == len(list) || list[to].File != first.File || list[to].Reason != first.Reason {
-			out.WriteString(l.wrap("  "+first.File+reasonSuffix(first.Reason), "      ") + "\n" + l.formatTable("  ", rows[from:to]))
+			out.WriteString(l.wrap("  "+first.File+reasonSuffix(first.Reason), "      ") + "\n")
+			out.WriteString(l.formatTable("  ", rows[from:to]))
 			from = to
 		}
 	}
@@ -127,7 +128,8 @@ func describeResult(value, last *yamltree.Node) string {
 	switch {
 	case value == nil:
 		return "nothing"
-	case value.Kind == yamltree.Scalar && last.Has(yamltree.HasTemplate) && directives.ShownText(value) != directives.Shown(last):
+	case value.Kind == yamltree.Scalar && last.Has(yamltree.HasTemplate) &&
+		directives.ShownText(value) != directives.Shown(last):
 		return directives.ShownText(value) + ", from the template " + directives.Shown(last)
 	// the template was expanded with the params of a part
 	case value.Kind == yamltree.Scalar && template.Is(value.Span.Text()):

@@ -92,8 +92,10 @@ func (o *outline) findItem(path yamltree.Path, removal *yamltree.Node) *yamltree
 			continue
 		}
 		added := v.List()
-		for _, name := range []string{directives.KeyAppend, directives.KeyPrepend, directives.KeyUnion, directives.KeyReplace} {
-			added = slices.Concat(added, v.Get(name).List())
+		for _, e := range v.Entries {
+			if e.Key.Name != directives.KeyRemove { // `$append`, `$replace` and the like
+				added = slices.Concat(added, e.Value.List())
+			}
 		}
 		if at := directives.NewFinder(added).Find(removal); len(at) > 0 {
 			return added[at[0]]

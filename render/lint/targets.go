@@ -188,7 +188,7 @@ func (l *Linter) addedElsewhere(img *render.Image, s docValue) {
 			e.warning.Labels = append(e.warning.Labels, added.Label("added here, but later in the merge or in other cells"))
 			e.warning.Notes = nil
 			e.warning.Help = "`$remove` only sees the items of earlier files, so move it to a fragment that is merged " +
-				"after this one; `tailor explain` shows the order"
+				"after that one, or remove it; `tailor explain` shows the order"
 		}
 	}
 }

@@ -54,7 +54,8 @@ func (c *callBuilder) checkOutputPath() {
 		return
 	}
 	name := strings.TrimSuffix(path.Base(strings.Trim(n.Span.Text(), `"'`)), ic.Extension(c.Output.Format))
-	help := "remove this `path`; to name the image, write `imageName: " + strconv.Quote(name) + "` next to the image's `name`"
+	help := "remove this `path`; to name the image, write `imageName: " + strconv.Quote(name) +
+		"` next to the image's `name`"
 	if len(c.Cell.Image.Matrix) > 0 && !template.Is(name) { // all cells would get this name
 		help = "remove this `path`; to name the images, set `imageName` to a name with a `${...}` for each axis"
 	}

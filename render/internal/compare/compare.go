@@ -126,7 +126,8 @@ func (s *Comparison) affectedByFiles(ctx context.Context, w positionalArgs) (*Ef
 		reached = append(reached, earlier...)
 	}
 	isReached := load.SlugSet(reached)
-	return &Effect{Slugs: slices.DeleteFunc(slugsOf(d.Cells), func(slug string) bool { return !isReached(slug) }), OfFiles: true}, nil
+	slugs := slices.DeleteFunc(slugsOf(d.Cells), func(slug string) bool { return !isReached(slug) })
+	return &Effect{Slugs: slugs, OfFiles: true}, nil
 }
 
 // usersIn returns the cells that used files in the revision last, before the files were deleted. If that revision does

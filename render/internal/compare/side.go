@@ -153,7 +153,8 @@ func (d *Side) part() diag.Part {
 		all = slices.DeleteFunc(all, func(d diag.Diagnostic) bool { return d.Severity == diag.Warning })
 	}
 	for i := range all {
-		if d.tree != nil && all[i].Severity == diag.Error && !all[i].Primary().Span.IsZero() && !all[i].Primary().Span.IsCommandLine() { // nobody can edit it
+		at := all[i].Primary().Span
+		if d.tree != nil && all[i].Severity == diag.Error && !at.IsZero() && !at.IsCommandLine() { // nobody can edit it
 			all[i].Help = "`" + d.arg.Value + "` does not render, so compare with another revision"
 		}
 	}

@@ -76,7 +76,8 @@ func (im *Import) config(arg render.Arg) []importer.Config {
 	switch place, err := render.Find(filepath.Dir(arg.Value)); {
 	case configs == nil && ic.IsConfig(parse(arg.Value)):
 		im.Report.Add(diag.New(importer.CodeNoConfig, arg.Span, "the config `"+im.Set.Shown(name)+
-			"` has a name that tailor reserves", "rename it: `image.yaml`, `tailor.yaml` and `by-*` directories define a workspace"))
+			"` has a name that tailor reserves",
+			"rename it: `image.yaml`, `tailor.yaml` and `by-*` directories define a workspace"))
 	case configs == nil:
 		im.Skipped[name] = "it is not a config"
 	case isLink(arg.Value): // export would not write it
