@@ -33,7 +33,7 @@ func conflictHelp(at *pathState, from []Contribution) string {
 		return "to replace the whole value, write `" + key + "{ $set: [...] }`"
 	case last.Kind() == yamltree.Scalar && from[0].Kind() == yamltree.List:
 		return "to add to the list, " + offerList(key, last.Node)
-	case last.Kind() == yamltree.Map && from[0].Kind() == yamltree.List:
+	case len(last.Node.Entries) > 0 && from[0].Kind() == yamltree.List:
 		return "to add this map as an item, put `- ` before its first key; to replace the list, " + offerSet(key, last.Node)
 	case last.Kind() == yamltree.Scalar && from[0].Kind() == yamltree.Map:
 		return "to change one value of the map, write its key below `" + strings.TrimSpace(key) +

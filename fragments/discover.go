@@ -147,9 +147,10 @@ func (d *discovery) warnSubdirectory(name string) {
 		return
 	}
 	help := "move its fragments up into `" + path.Dir(name) + "`, and other files out of it"
-	if values := strings.Split(strings.TrimSuffix(first, extension), "/"); isYAML(first) {
-		if meant := d.pathFor(values); meant != "" {
-			help = "fragments cannot be nested: move `" + first + "` to `" + meant + "`"
+	if meant := d.pathFor(strings.Split(strings.TrimSuffix(first, extension), "/")); isYAML(first) && meant != "" {
+		help = "fragments cannot be nested: move `" + first + "` to `" + meant + "`"
+		if _, err := fs.Stat(d.fsys, d.fullPath(meant)); err == nil {
+			help = "fragments cannot be nested: merge `" + first + "` into `" + meant + "`"
 		}
 	}
 	d.warn(CodeSubdirectory, name, "tailor ignores the files in the subdirectory `"+name+"`", help)

@@ -87,7 +87,7 @@ func newFlagSets() *flagSets {
 	f.printing = append([]flag{
 		errorFormat,
 		boolFlag("all-errors", "print every problem, without grouping similar ones or stopping at 100"),
-		newChoiceFlag("color", "`WHEN` to use colors", "auto", "auto", "always", "never"),
+		newChoiceFlag("color", "choose `WHEN` to use colors", "auto", "auto", "always", "never"),
 	}, f.help...)
 	f.workspace = append([]flag{
 		stringFlag("manifest", "use the workspace at `PATH`: a tailor.yaml, an image.yaml or a directory"),

@@ -130,7 +130,7 @@ func (r *run) reportDrifts() error {
 		return err
 	}
 	for _, file := range review.FilesWithMergeConflict() {
-		r.Notify("note: " + file + " has a merge conflict that is not resolved")
+		r.Notify("note: " + file + " has an unresolved merge conflict")
 	}
 	return nil
 }

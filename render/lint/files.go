@@ -5,6 +5,7 @@ import (
 	"maps"
 	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/bmatcuk/doublestar/v4"
@@ -72,10 +73,13 @@ func (l *Linter) addUnreadSiblings(unread map[string]string, included string) {
 		return
 	}
 	entries, _ := l.w.ReadDir(dir) // a file in it was just read
+	if dir != "." && slices.ContainsFunc(entries, func(e fs.DirEntry) bool { return e.Name() == layout.Workspace }) {
+		return // the files of another workspace
+	}
 	for _, e := range entries {
 		name := path.Join(dir, e.Name())
 		if layout.IsYAML(name) && !layout.IsHidden(e.Name()) &&
-			e.Name() != layout.Workspace && e.Type().IsRegular() && l.w.Info(name) == nil && unread[name] == "" {
+			e.Type().IsRegular() && l.w.Info(name) == nil && unread[name] == "" {
 			unread[name] = included
 		}
 	}

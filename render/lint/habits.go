@@ -21,7 +21,8 @@ func (l *Linter) foreignOperator(n *yamltree.Node) {
 		help = "use `" + spruceEquivalent(n.Value) + "` instead; to keep the text, quote it"
 	case n.Value[0] == '$' && isTypo(n.Value, directives.KeyUnset),
 		slices.Contains([]string{"$delete", directives.KeyRemove, "$reset"}, n.Value):
-		help = "to remove a key, write `KEY: $unset`; to remove list items, use `$remove`; to keep the text, quote it"
+		help = "did you mean `$unset`, which removes a key? To remove list items, use `$remove`; to keep the text, " +
+			"quote it"
 	case end > 0 && isDirectiveName(n.Value[:end]):
 		help = "a directive must be a key, so write `{ " + n.Value[:end] + ": ... }`; to keep the text, quote it"
 	default:

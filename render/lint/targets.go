@@ -179,6 +179,9 @@ func (l *Linter) explainRemove(img *render.Image, s docValue, inNewItem bool) {
 // addedElsewhere adds the cause to the warning about each item of a `$remove` that another file of img does add, but
 // later in the merge order or only in other cells.
 func (l *Linter) addedElsewhere(img *render.Image, s docValue) {
+	if s.item != nil { // the path of a list inside an item does not tell which item it is in
+		return
+	}
 	for _, item := range s.node.Get(directives.KeyRemove).List() {
 		e := l.effects[effectKey{render.CodeRemoveUnmatched, item.Span}]
 		if !e.isIdle() || e.warning.Severity == diag.Error || len(e.warning.Labels) > 1 {

@@ -169,7 +169,7 @@ var cures = map[string][]cure{
 	"T0703": {addFlag(quote(1).in("%s other"))},
 	"T0708.2": {
 		steps(installMock("customizer"), replace("--ic imagecustomiser", quote(1).in("%s customizer"))),
-		steps(before(helpBlock), installMock("docker")),
+		steps(omit(quote(1).in("%s imagecustomiser")), before(helpBlock), installMock("docker")),
 	},
 
 	// Assets, output directories and builds.
@@ -197,7 +197,7 @@ var cures = map[string][]cure{
 	"T0850": {
 		addBase(quote(2).fill("FILE", "disk.vhdx")),
 		steps(
-			addBase(quote(3).fill("SLOT", "azl3")),
+			addBase(quote(3).fill("NAME", "azl3")),
 			create("tailor.yaml", "images: { members: [.] }\nbaseImages: [{ name: azl3, path: disk.vhdx }]"),
 		),
 		steps(
@@ -205,8 +205,8 @@ var cures = map[string][]cure{
 			create("tailor.yaml", "images: { members: [., core] }"),
 			create("core/image.yaml", "name: core\nbase: { path: disk.vhdx }\noutputs: [{ format: raw }]"),
 		),
-		addBase(quote(5).fill("REGISTRY/NAME:TAG", "registry.example/core:3.0")),
-		addBase(quote(6)),
+		steps(addBase(quote(5).fill("REGISTRY/NAME:TAG", "registry.example/core:3.0")), addPreview),
+		steps(addBase(quote(6)), addPreview),
 	},
 	"T0851": {
 		atSpan(quote(1)), atSpan(quote(2)), atSpan(quote(3)), atSpan(quote(4)),
@@ -249,3 +249,6 @@ while [ $# -gt 1 ] && [ "$1" != --output-image-file ]; do shift; done
 
 // addBase writes the phrase below the key that the help of T0850 begins with.
 func addBase(p phrase) cure { return appendTo("image.yaml", setting(quote(1), p.in("{ %s }"))) }
+
+// addPreview adds the preview feature that the help of T0850 ends with.
+func addPreview(x *trial) { replace("config:", quote(7).in("config:\n  %s"))(x) }

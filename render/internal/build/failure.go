@@ -35,8 +35,12 @@ func (b *builder) checkProgramExists(ctx context.Context) bool {
 }
 
 func (b *builder) missingProgramError(message string) diag.Diagnostic {
+	otherwise := "run it in a container"
+	if !b.Program.Span.IsZero() { // `--ic` would win over the variable
+		otherwise = "omit that flag and " + otherwise
+	}
 	return diag.New(problem.CodeNoProgram, b.Program.Span, message,
-		"install Image Customizer and name it with `--ic`, or run it in a container:\n"+b.ContainerHelp)
+		"install Image Customizer and name it with `--ic`, or "+otherwise+":\n"+b.ContainerHelp)
 }
 
 // buildError returns the diagnostic for the failed build r, with the end of its log. err is the error of the script, or

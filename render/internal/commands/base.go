@@ -12,8 +12,9 @@ import (
 	"tailor/render"
 )
 
-const baseHelp = "write `base:` with one of `path: FILE`, `ref: SLOT`, `cell: SLUG`, " +
-	"`oci: { uri: REGISTRY/NAME:TAG }` and `azureLinux: { variant: minimal-os, version: \"3.0\" }`"
+const baseHelp = "write `base:` with one of `path: FILE`, `ref: NAME`, `cell: SLUG`, " +
+	"`oci: { uri: REGISTRY/NAME:TAG }` and `azureLinux: { variant: minimal-os, version: \"3.0\" }`; " +
+	"the last two also need `previewFeatures: [input-image-oci]` in `config`"
 
 // addBaseFlags adds the flags for the base image. A flag after `--` takes precedence over `base`, and `base` over
 // `input.image` in the config.

@@ -133,7 +133,7 @@ func unknownHelp(e *revision.UnknownError) string {
 		return "the repository has no commit yet"
 	case err == nil && !info.IsDir():
 		return "it is a file: name the directory of a workspace; `tailor affected FILE` lists the cells that use a file"
-	case err == nil:
+	case holdsWorkspace(e.Revision):
 		return "to compare with the workspace in that directory, write `" + e.Revision + "/`"
 	case isRange:
 		return "name one revision; `tailor diff " + e.Revision + "` compares both"
@@ -143,7 +143,7 @@ func unknownHelp(e *revision.UnknownError) string {
 		return "this is a shallow clone: fetch the history with `git fetch --unshallow`, or set `fetch-depth: 0` for " +
 			"`actions/checkout`"
 	}
-	return "name a commit, a branch or a tag, such as `HEAD~1`, or the directory of a workspace"
+	return "name a commit, a branch, a tag, or the directory of a workspace"
 }
 
 // warnOfSubmodules reports the submodules that are empty in a revision.

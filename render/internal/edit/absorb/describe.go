@@ -40,15 +40,15 @@ func (r *run) noteBarriers(all []tidy.Barrier) {
 // a subset of the cells.
 func (r *run) describeCells(p placement.Placed, describe func([]matrix.Cell) string) string {
 	img := p.Cells[0].Image
-	all := diag.Count(r.now.w.CountCells(img, nil), "cell")
+	total, ofImage := r.now.w.CountCells(img, nil), ""
 	if len(r.now.w.Images) > 1 {
-		all += " of " + img.Name
+		ofImage = " of " + img.Name
 	}
 	switch len(img.Cells) {
 	case 1:
 		return "in " + img.Name
 	case len(p.Cells):
-		return "in all " + all
+		return "in " + diag.All(total, "cell") + ofImage
 	}
 	some := make([]matrix.Cell, len(p.Cells))
 	for i, c := range p.Cells {
@@ -59,7 +59,7 @@ func (r *run) describeCells(p placement.Placed, describe func([]matrix.Cell) str
 		stems[matrix.Stem("", c)] = true
 	}
 	count := r.now.w.CountCells(img, func(c matrix.Cell) bool { return stems[matrix.Stem("", c)] })
-	return fmt.Sprintf("in %d of %s: %s", count, all, describe(some))
+	return fmt.Sprintf("in %d of %s: %s", count, diag.Count(total, "cell")+ofImage, describe(some))
 }
 
 // describeLocations lists the first few source locations of the change p, as "file:line" or "file (removed)".

@@ -48,7 +48,11 @@ func (p *proof) checkCells() error {
 	p.checkStaleConfigs()
 	p.checkExportDir()
 	for _, name := range slices.Sorted(maps.Keys(p.affected)) {
-		p.note("also affects %[2]s, which reads %[1]s", name, strings.Join(slices.Compact(p.affected[name]), ", "))
+		slugs, verb := slices.Compact(p.affected[name]), "reads"
+		if len(slugs) > 1 {
+			verb = "read"
+		}
+		p.note("also affects %s, which %s %s", strings.Join(slugs, ", "), verb, name)
 	}
 	return p.refused()
 }
@@ -111,7 +115,7 @@ func (g Goal) isUnchanged(at string, was, now *yamltree.Node) bool {
 // refuseCell records a refusal because the edit would also affect the cell c of s. verb says how, such as "add" or
 // "remove".
 func (p *proof) refuseCell(s *snapshot, c *bundle.Config, verb string) {
-	message := "this change would also " + verb + " `" + c.Output.Slug + "`"
+	message := "this would also " + verb + " `" + c.Output.Slug + "`"
 	for _, o := range c.Cell.Outputs {
 		if edited := p.Goals[o.Slug].File; edited != "" && o != c.Output {
 			p.refuse(diag.New(CodeUnproved, source.NewOutputPath(edited).Whole(), message,
