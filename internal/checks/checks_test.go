@@ -69,30 +69,53 @@ func TestRequire(t *testing.T) {
 		{"a", "{a: 1}", ""},
 		{"a", "{a: {}}", ""},
 		{"a", "{a: ''}", ""},
-		{"a", "{b: 1}", "T0430 config (it has no `a`): `config.a` is missing; add it\n"},
+		{"a", "{b: 1}", "T0430 config (it has no `a`): `config.a` is missing; add it, or remove the rule\n"},
 		{"a", "{a: ~}", "T0430 ~ (): `config.a` is null; give it a value\n"},
-		{"hostname", "{hostnme: 1}", "T0430 config (it has no `hostname`): `config.hostname` is missing; is `hostnme` a misspelling of `hostname`?\n"},
-		{"a.b.c", "{}", "T0430 config (it has no `a`): `config.a` is missing; add it\n"},
-		{"a.b.c", "{a: {x: 1}}", "T0430 a (it has no `b`): `config.a.b` is missing; add it\n"},
+		{
+			"hostname", "{hostnme: 1}",
+			"T0430 config (it has no `hostname`): `config.hostname` is missing; " +
+				"is `hostnme` a misspelling of `hostname`?\n",
+		},
+		{"a.b.c", "{}", "T0430 config (it has no `a`): `config.a` is missing; add it, or remove the rule\n"},
+		{"a.b.c", "{a: {x: 1}}", "T0430 a (it has no `b`): `config.a.b` is missing; add it, or remove the rule\n"},
 		{"a.b.c", "{a: {b: ~}}", "T0430 ~ (): `config.a.b` is null; give it a value\n"},
 		{"a.b.c", "{a: {b: 1}}", "T0430 1 (this is `1`): `config.a.b.c` is missing; write a map that contains it\n"},
 		{"a.b.c", "{a: {b: [1]}}", "T0430 b (this is a list): `config.a.b.c` is missing; write a map that contains it\n"},
 		{"a[*].id", "{a: []}", ""},
-		{"a[*].id", "{a: [{id: 1}, {x: 1}, {id: ~}]}", "T0430 {x: 1} (it has no `id`): `config.a[*].id` is missing; add it\nT0430 ~ (): `config.a[*].id` is null; give it a value\n"},
-		{"a[*].id", "{a: [1, ~]}", "T0430 1 (this is `1`): `config.a[*].id` is missing; write a map that contains it\nT0430 ~ (): `config.a[*]` is null; give it a value\n"},
+		{
+			"a[*].id", "{a: [{id: 1}, {x: 1}, {id: ~}]}",
+			"T0430 {x: 1} (it has no `id`): `config.a[*].id` is missing; add it, or remove the rule\n" +
+				"T0430 ~ (): `config.a[*].id` is null; give it a value\n",
+		},
+		{
+			"a[*].id", "{a: [1, ~]}",
+			"T0430 1 (this is `1`): `config.a[*].id` is missing; write a map that contains it\n" +
+				"T0430 ~ (): `config.a[*]` is null; give it a value\n",
+		},
 		{"a[*].id", "{a: {id: 1}}", ""},
 		{"a[*].id", "{a: ~}", ""},
-		{"a[*].id", "{}", "T0430 config (it has no `a`): `config.a` is missing; add it\n"},
-		{"*.id", "{a: {id: 1}, b: {}, c: 1}", "T0430 b (it has no `id`): `config.b.id` is missing; add it\nT0430 1 (this is `1`): `config.c.id` is missing; write a map that contains it\n"},
+		{"a[*].id", "{}", "T0430 config (it has no `a`): `config.a` is missing; add it, or remove the rule\n"},
+		{
+			"*.id", "{a: {id: 1}, b: {}, c: 1}",
+			"T0430 b (it has no `id`): `config.b.id` is missing; add it, or remove the rule\n" +
+				"T0430 1 (this is `1`): `config.c.id` is missing; write a map that contains it\n",
+		},
 		{"*", "{a: 1, b: ~}", "T0430 ~ (): `config.b` is null; give it a value\n"},
 		{"a[1]", "{a: [1, 2]}", ""},
-		{"a[1]", "{a: [1]}", "T0430 a (it has no `[1]`): `config.a[1]` is missing; add it\n"},
+		{"a[1]", "{a: [1]}", "T0430 a (it has no `[1]`): `config.a[1]` is missing; add it, or remove the rule\n"},
 		{"a[1]", "{a: {}}", "T0430 a (this is a map): `config.a[1]` is missing; write a list that contains it\n"},
-		{"**.id", "{id: 1, a: [{id: 2}, {x: {}}, 3]}", "T0430 {x: {}} (it has no `id`): `config.a[*].id` is missing; add it\nT0430 x (it has no `id`): `config.a[*].x.id` is missing; add it\n"},
-		{"a.**.id", "{a: {id: 1, b: {}}, c: {}}", "T0430 b (it has no `id`): `config.a.b.id` is missing; add it\n"},
+		{
+			"**.id", "{id: 1, a: [{id: 2}, {x: {}}, 3]}",
+			"T0430 {x: {}} (it has no `id`): `config.a[*].id` is missing; add it, or remove the rule\n" +
+				"T0430 x (it has no `id`): `config.a[*].x.id` is missing; add it, or remove the rule\n",
+		},
+		{
+			"a.**.id", "{a: {id: 1, b: {}}, c: {}}",
+			"T0430 b (it has no `id`): `config.a.b.id` is missing; add it, or remove the rule\n",
+		},
 		{"a.**", "{a: [1, ~]}", "T0430 ~ (): `config.a[*]` is null; give it a value\n"},
-		{"a.**.**.id", "{}", "T0430 config (it has no `a`): `config.a` is missing; add it\n"},
-		{`["a.b"]`, "{}", "T0430 config (it has no `[\"a.b\"]`): `config[\"a.b\"]` is missing; add it\n"},
+		{"a.**.**.id", "{}", "T0430 config (it has no `a`): `config.a` is missing; add it, or remove the rule\n"},
+		{`["a.b"]`, "{}", "T0430 config (it has no `[\"a.b\"]`): `config[\"a.b\"]` is missing; add it, or remove the rule\n"},
 	} {
 		got := told(config(t, tt.config).Check(t.Context(), rule(t, tt.pattern, checks.Require)))
 		if diff := cmp.Diff(tt.want, got); diff != "" {
@@ -126,11 +149,28 @@ func TestRefs(t *testing.T) {
 		{"from", "to[*]", "{from: ~, to: []}", ""},
 		{"from[*]", "to[*] more.*", "{from: [a, b, ~], to: [a], more: {x: b}}", ""},
 		{"from", "to[*]", "{from: root-b, to: [root-a, esp, ~, {x: 1}]}", "T0432 root-b (): `root-b` is not one of the values at `to[*]`; the values are `root-a` and `esp`; did you mean `root-a`?\n"},
-		{"from", "to[*] more.*", "{from: x, to: [y]}", "T0432 x (): `x` is not one of the values at `to[*]` or `more.*`; the only value is `y`; use one of these values, or add it there\n"},
+		{
+			"from", "to[*] more.*", "{from: x, to: [y]}",
+			"T0432 x (): `x` is not one of the values at `to[*]` or `more.*`; the only value is `y`; " +
+				"use one of these values, or add it there\n",
+		},
 		{"from", "to[*]", "{from: x, to: ~}", "T0432 x (): `x` is not one of the values at `to[*]`; no such value exists: add one, or remove the reference\n"},
-		{"from", "to[*]", "{from: [x], to: [x]}", "T0432 from (): a list is not one of the values at `to[*]`; the only value is `x`; use one of these values, or add it there\n"},
-		{"from", "to[*]", "{from: x, to: [a1, b2, c3, d4, e5, f6, g7, h8, i9, j10, k11, l12]}", "T0432 x (): `x` is not one of the values at `to[*]`; the values are `a1`, `b2`, `c3`, `d4`, `e5`, `f6`, `g7`, `h8`, `i9`, `j10` and 2 more; use one of these values, or add it there\n"},
-		{"from", "to[*]", "{from: 0x10, to: [16]}", "T0432 0x10 (): `0x10` is not one of the values at `to[*]`; the only value is `16`; use one of these values, or add it there\n"},
+		{
+			"from", "to[*]", "{from: [x], to: [x]}",
+			"T0432 from (): a list is not one of the values at `to[*]`; the only value is `x`; " +
+				"use one of these values, or add it there\n",
+		},
+		{
+			"from", "to[*]", "{from: x, to: [a1, b2, c3, d4, e5, f6, g7, h8, i9, j10, k11, l12]}",
+			"T0432 x (): `x` is not one of the values at `to[*]`; " +
+				"the values are `a1`, `b2`, `c3`, `d4`, `e5`, `f6`, `g7`, `h8`, `i9`, `j10` and 2 more; " +
+				"use one of these values, or add it there\n",
+		},
+		{
+			"from", "to[*]", "{from: 0x10, to: [16]}",
+			"T0432 0x10 (): `0x10` is not one of the values at `to[*]`; the only value is `16`; " +
+				"use one of these values, or add it there\n",
+		},
 	} {
 		var to []*checks.Rule
 		for text := range strings.FieldsSeq(tt.to) {

@@ -18,9 +18,9 @@ func TestBuilt(t *testing.T) {
 		"a release":          {"1.2.0", "v1.2.0", hash, "false", "1.2.0+07a9f9241fd0", hash},
 		"a commit":           {"0.1.0-dev", "v0.0.0-20261130124849-07a9f9241fd0", hash, "false", "0.1.0-dev+07a9f9241fd0", hash},
 		"behind a tag":       {"0.1.0-dev", "v1.2.1-0.20261130124849-07a9f9241fd0", hash, "false", "0.1.0-dev+07a9f9241fd0", hash},
-		"with changes":       {"0.1.0-dev", "v0.0.0-20261130124849-07a9f9241fd0+dirty", hash, "true", "0.1.0-dev+07a9f9241fd0", hash + ", with changes"},
+		"with changes":       {"0.1.0-dev", "v0.0.0-20261130124849-07a9f9241fd0+dirty", hash, "true", "0.1.0-dev+07a9f9241fd0", hash + ", with uncommitted changes"},
 		"a tag":              {"0.1.0-dev", "v1.2.0", hash, "false", "1.2.0+07a9f9241fd0", hash},
-		"a tag with changes": {"0.1.0-dev", "v1.2.0-rc.1+dirty", hash, "true", "1.2.0-rc.1+07a9f9241fd0", hash + ", with changes"},
+		"a tag with changes": {"0.1.0-dev", "v1.2.0-rc.1+dirty", hash, "true", "1.2.0-rc.1+07a9f9241fd0", hash + ", with uncommitted changes"},
 		"sources alone":      {"0.1.0-dev", "(devel)", "", "", "0.1.0-dev+unknown", "unknown"},
 	} {
 		info := &debug.BuildInfo{Main: debug.Module{Version: test.main}}

@@ -76,7 +76,7 @@ func TestLikelyMistakes(t *testing.T) {
 		{"os: {users: [{uid: '1'}]}", "'1'", "without quotes"},
 		{"os: {users: [{uid: one}]}", "one", "a whole number"},
 		{"os: {packages: {updateExistingPackages: 'true'}}", "'true'", "write `true` or `false`"},
-		{"os: {hostname: [a, b]}", "hostname", "write one text"},
+		{"os: {hostname: [a, b]}", "hostname", "write a single string"},
 		{"os: {selinux: {mode: {a: b}}}", "mode", "write `disabled`"},
 		{"os: {modules: [{options: [a=b]}]}", "options", "`NAME: VALUE`"},
 		{"scripts:\n  postCustomization:\n    - arguments:\n        - note: x", "note", "put quotes around"},

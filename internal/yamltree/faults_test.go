@@ -74,7 +74,12 @@ func TestParseText(t *testing.T) {
 			"help: save it as UTF-8; in Windows PowerShell, write `| Out-File -Encoding utf8` instead of `>`\n"
 	}
 	tests := []struct{ name, text, want string }{
-		{"invalid UTF-8", "a: 1\nb: \"x\xffy\"\n", "error T0102: the file is not UTF-8\nat 2:6 «\xff»\nhelp: save it as UTF-8; this byte is not valid in that encoding\n"},
+		{
+			"invalid UTF-8", "a: 1\nb: \"x\xffy\"\n",
+			"error T0102: the file is not UTF-8\n" +
+				"at 2:6 «\xff»\n" +
+				"help: save it as UTF-8; this byte is not valid in that encoding\n",
+		},
 		{"UTF-16", "a\x00:\x00", wide("UTF-16")},
 		{"UTF-16 with a mark", "\xff\xfea\x00", wide("UTF-16")},
 		{"UTF-16, big-endian", "\x00a\x00:", wide("UTF-16")},
@@ -87,7 +92,12 @@ func TestParseText(t *testing.T) {
 			"lone carriage return", "a: 1\rb: 2",
 			"error T0103: the lines end with CR alone\nat 1:5 «\r»\nhelp: save the file with LF or CRLF\n",
 		},
-		{"size", "a: 1\n" + strings.Repeat("#", yamltree.MaxFile), "error T0101: the file is larger than 512 KiB\nat 1:1 «»\nhelp: split it into several files, and combine them with `$include`\n"},
+		{
+			"size", "a: 1\n" + strings.Repeat("#", yamltree.MaxFile),
+			"error T0101: the file is larger than 512 KiB\n" +
+				"at 1:1 «»\n" +
+				"help: split it into several files, and combine them with `$include`\n",
+		},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {

@@ -328,7 +328,9 @@ config: { a: build, b: ../build/x, c: build/out/y, d: files/z, e: ../committed/y
 			o.OutputDir = ""
 		}
 		b, messages := collect(t, dir, o)
-		messages = slices.DeleteFunc(messages, func(m string) bool { return strings.Contains(m, "is in a directory that tailor writes") })
+		messages = slices.DeleteFunc(messages, func(m string) bool {
+			return strings.Contains(m, "is in an output directory of tailor")
+		})
 		if out != "." { // where the config is
 			messages = slices.DeleteFunc(messages, func(m string) bool { return strings.Contains(m, "T0806") })
 		}

@@ -153,11 +153,11 @@ motd: hello world → hello you   in all 8 cells of gizmo
   + gizmo/image.yaml:5:8  who: you
 `},
 		{"an order of lines that only moves", edit(t, base, "packages: [a, b]", "packages: [b, a]"), `
-packages: [a, b] → [b, a] (the first of 2 values)   in all 8 cells of gizmo
+packages: [a, b] → [b, a] (and 1 other change)   in all 8 cells of gizmo
   + gizmo/image.yaml:8:17  packages: [b, a]
 `},
 		{"a value that a template makes for each cell", edit(t, base, "motd: ${greeting}", "motd: ${edition}"), `
-motd: hello world → lite (the first of 2 values)   in all 8 cells of gizmo
+motd: hello world → lite (and 1 other change)   in all 8 cells of gizmo
   + gizmo/image.yaml:13:9  motd: ${edition}
 `},
 		{"maps in a list, one of which changed", edit(t, base, "/bin/false", "/bin/true"), `
@@ -192,22 +192,22 @@ removed  4 of 8 cells of gizmo: format=iso
 		{"a new axis", edit(t, base, "arch: [amd64, arm64]", "arch: [amd64, arm64], region: [eu, us]") + `-- gizmo/by-region/us.yaml --
 config: { packages: [x] }
 `, `
-axes of gizmo: edition, arch → edition, arch, region   content unchanged in 8 of 16 cells
-  gizmo_lite_amd64_eu_cosi  was gizmo_lite_amd64_cosi  content unchanged
-  gizmo_lite_amd64_eu_iso   was gizmo_lite_amd64_iso   content unchanged
+axes of gizmo: edition, arch → edition, arch, region   only the slug changed in 8 of 16 cells
+  gizmo_lite_amd64_eu_cosi  was gizmo_lite_amd64_cosi  only the slug changed
+  gizmo_lite_amd64_eu_iso   was gizmo_lite_amd64_iso   only the slug changed
   gizmo_lite_amd64_us_cosi  was gizmo_lite_amd64_cosi  content changed
   gizmo_lite_amd64_us_iso   was gizmo_lite_amd64_iso   content changed
-  gizmo_lite_arm64_eu_cosi  was gizmo_lite_arm64_cosi  content unchanged
-  gizmo_lite_arm64_eu_iso   was gizmo_lite_arm64_iso   content unchanged
+  gizmo_lite_arm64_eu_cosi  was gizmo_lite_arm64_cosi  only the slug changed
+  gizmo_lite_arm64_eu_iso   was gizmo_lite_arm64_iso   only the slug changed
   and 10 more cells
 packages: +x   in 8 of 16 cells of gizmo: region=us
   + gizmo/by-region/us.yaml:1:22  config: { packages: [x] }
 `},
 		{"an axis less", edit(t, base, "edition: [lite, pro], ", "", "by-edition/pro", "by-arch/arm64"), `
 removed  4 of 8 cells of gizmo: edition=pro
-axes of gizmo: edition, arch → arch   content unchanged in 2 of 4 cells
-  gizmo_amd64_cosi  was gizmo_lite_amd64_cosi  content unchanged
-  gizmo_amd64_iso   was gizmo_lite_amd64_iso   content unchanged
+axes of gizmo: edition, arch → arch   only the slug changed in 2 of 4 cells
+  gizmo_amd64_cosi  was gizmo_lite_amd64_cosi  only the slug changed
+  gizmo_amd64_iso   was gizmo_lite_amd64_iso   only the slug changed
   gizmo_arm64_cosi  was gizmo_lite_arm64_cosi  content changed
   gizmo_arm64_iso   was gizmo_lite_arm64_iso   content changed
 packages: +c   in 2 of 4 cells of gizmo: arch=arm64

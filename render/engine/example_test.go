@@ -41,5 +41,5 @@ func ExampleExplain() {
 	}
 	// Output:
 	// base: sets `gateway`
-	// edition=pro: `$set` `gateway-pro`, over `gateway`
+	// edition=pro: `$set` `gateway-pro`, overriding `gateway`
 }

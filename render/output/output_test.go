@@ -134,13 +134,19 @@ func TestCompareObstacles(t *testing.T) {
 		{
 			"a directory in place of the manifest",
 			[]string{"parent/out/.tailor-manifest.json/x"}, nil,
-			[]string{"T0703 cannot write `OUT/.tailor-manifest.json`: something with this name exists that is not a regular file"},
+			[]string{
+				"T0703 cannot write `OUT/.tailor-manifest.json`: " +
+					"something with this name exists that is not a regular file",
+			},
 		},
 		{
 			"a link in place of the manifest",
 			[]string{"parent/out/x"},
 			[][2]string{{"parent/out/.tailor-manifest.json", "x"}},
-			[]string{"T0703 cannot write `OUT/.tailor-manifest.json`: something with this name exists that is not a regular file"},
+			[]string{
+				"T0703 cannot write `OUT/.tailor-manifest.json`: " +
+					"something with this name exists that is not a regular file",
+			},
 		},
 	}
 	for _, tt := range tests {

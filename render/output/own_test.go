@@ -90,7 +90,8 @@ func TestPrune(t *testing.T) {
 	if diff := cmp.Diff(want, done); diff != "" {
 		t.Error(diff)
 	}
-	if diff := cmp.Diff([]string{"T0811 `OUT/b/two.yaml` is obsolete, but was not deleted because you edited it"}, messages); diff != "" {
+	const kept = "T0811 `OUT/b/two.yaml` is obsolete, but was not deleted because you edited it"
+	if diff := cmp.Diff([]string{kept}, messages); diff != "" {
 		t.Error(diff)
 	}
 	holds(t, dir, map[string]string{"a/one.yaml": "one: 1\n", "b/d/mine.txt": "mine", "b/two.yaml": "edited: 2\n"})

@@ -145,7 +145,7 @@ func TestWhyFirst(t *testing.T) {
 	p := openPage(t, gather(t, example))
 	for path, want := range map[string]string{
 		"storage.disks[0].maxSize": "edition=pro ${diskSize} is 16G at gateway/by-edition/pro.yaml:4:11",
-		"os.hostname":              "edition=pro $set gateway-pro, over gateway at gateway/by-edition/pro.yaml:12:13",
+		"os.hostname":              "edition=pro $set gateway-pro, overriding gateway at gateway/by-edition/pro.yaml:12:13",
 	} {
 		p.visit("path", path, "at", "edition=pro")
 		got := p.eval(`[...document.querySelectorAll("#why li p")].slice(0, 2).map((p) => p.innerText).join(" at ")`)

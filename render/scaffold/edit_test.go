@@ -136,15 +136,15 @@ func TestAxisUneditable(t *testing.T) {
 	tests := []struct{ name, text, axis, want string }{
 		{"values of an alias", "name: x\nassets: &a [home, pro]\nmatrix:\n  edition: *a\n", "edition lab", `
 image.yaml:2:1: assets: &a [home, pro]
-write ` + "`lab` into the list of `edition`" + ` yourself
+manually write ` + "`lab` into the list of `edition`" + `
 `},
 		{"values that an alias repeats", "name: x\nmatrix:\n  edition: &a [home, pro]\nassets: *a\n", "edition lab", `
 image.yaml:3:3: edition: &a [home, pro]
-write ` + "`lab` into the list of `edition`" + ` yourself
+manually write ` + "`lab` into the list of `edition`" + `
 `},
 		{"a matrix of an alias", "name: x\nsigning: &m {edition: [home]}\nmatrix: *m\n", "channel stable", `
 image.yaml:2:1: signing: &m {edition: [home]}
-write ` + "`channel: [stable]` into `matrix`" + ` yourself
+manually write ` + "`channel: [stable]` into `matrix`" + `
 `},
 	}
 	for _, tt := range tests {

@@ -226,7 +226,8 @@ func addFields(set map[string]bool, at string, v any) {
 	}
 }
 
-// TestCompatCodes checks that no code is reused or dropped: each keeps the title that the last release with it gave it.
+// TestCompatCodes checks that no code is reused or dropped: each keeps the title that the last release with it gave it,
+// or the one in retitled.
 func TestCompatCodes(t *testing.T) {
 	t.Parallel()
 	titles := func(page string) map[string]string {
@@ -241,6 +242,7 @@ func TestCompatCodes(t *testing.T) {
 	for _, name := range releases {
 		latest = titles(frozen(t, name)["codes"])
 		maps.Copy(ever, latest)
+		maps.Copy(ever, retitled[name])
 	}
 	for code, title := range ever {
 		if retired := now[code] == "" && latest[code] == ""; !retired && now[code] != title {

@@ -18,8 +18,8 @@ tailor\-version \- print the version
 tailor version [flags]
 
 .SH DESCRIPTION
-Prints the version, and below it the commit and the Go that it was built
-from. Scripts read the first line, which ` + "`tailor \\-\\-version`" + ` prints alone.
+Prints the version, the commit and the Go version that it was built with.
+For scripts, ` + "`tailor \\-\\-version`" + ` prints only the first line.
 
 .nf
    tailor version
@@ -46,8 +46,8 @@ func TestManual(t *testing.T) {
 		t.Errorf("tailor-version (-want +got):\n%s", diff)
 	}
 	for name, text := range map[string]string{
-		"tailor":        ".TP\n.B completion\nprint the script",
-		"tailor-export": ".TP\n.B \\-o, \\-\\-output\\-dir DIR\nwrite below DIR\n",
+		"tailor":        ".TP\n.B completion\nprint a shell completion script\n",
+		"tailor-export": ".TP\n.B \\-o, \\-\\-output\\-dir DIR\nwrite the files to DIR\n",
 		"tailor-matrix": ".nf\n   echo \"matrix=$(tailor matrix \\-\\-format github)\" >>\"$GITHUB_OUTPUT\"\n.fi\n",
 	} {
 		if !strings.Contains(pages[name], text) {

@@ -186,7 +186,7 @@ func (h *history) sources() string {
 	return text.String()
 }
 
-var barrier = regexp.MustCompile("note: `\\$\\w+` in .*: edits of the inherited (\\S+) will not reach")
+var barrier = regexp.MustCompile("note: `\\$\\w+` in .*: its cells will no longer inherit changes to (\\S+)")
 
 func (h *history) addByHand() {
 	h.serial++

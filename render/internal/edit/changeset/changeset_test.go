@@ -111,7 +111,8 @@ func TestSavedMeanwhile(t *testing.T) {
 			}
 			return nil
 		}})
-		if diff := cmp.Diff(want, contents(dir)); diff != "" || err == nil || !strings.Contains(err.Error(), "meanwhile") {
+		const message = "changed while tailor was running"
+		if diff := cmp.Diff(want, contents(dir)); diff != "" || err == nil || !strings.Contains(err.Error(), message) {
 			t.Error(diff, err)
 		}
 	}

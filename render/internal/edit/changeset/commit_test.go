@@ -58,7 +58,7 @@ func TestUndoFails(t *testing.T) {
 		}
 		return errors.Join(os.Rename(dir, moved), os.WriteFile(dir, nil, 0o600), context.Canceled)
 	}})
-	if d, ok := errors.AsType[*diag.Diagnostic](err); !ok || !strings.Contains(d.Help, "half changed") {
+	if d, ok := errors.AsType[*diag.Diagnostic](err); !ok || !strings.Contains(d.Help, "the change is incomplete") {
 		t.Error(err)
 	}
 	if _, stays := contents(moved)[changeset.Journal]; !stays {

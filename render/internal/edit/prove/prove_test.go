@@ -38,7 +38,7 @@ func TestWrongEdit(t *testing.T) {
 		refusal  string // "" if the edit is right
 	}{
 		{"absorb", absorb, "old", "new", ""},
-		{"absorb gives other data", absorb, "old", "other", changes + " change the sources yourself"},
+		{"absorb gives other data", absorb, "old", "other", changes + " edit the sources manually"},
 		{"rename", rename, "old", "new", ""},
 		{"rename changes an item", rename, "[1]", "[2]", changes},
 		{"rename changes a type", rename, "[1]", "['1']", changes},
