@@ -96,8 +96,8 @@ func conflictNotes(from []Contribution) []string {
 		return nil
 	}
 	if a.Type != b.Type && a.Value == b.Value {
-		return []string{Shown(a) + " is " + typeWithArticle(a.Type) + " and " + Shown(b) + " is " + typeWithArticle(b.Type) +
-			", which Image Customizer treats differently"}
+		return []string{"the types differ (" + typeWithArticle(a.Type) + " and " + typeWithArticle(b.Type) +
+			"), and Image Customizer treats " + Shown(a) + " and " + Shown(b) + " differently"}
 	}
 	x, err := strconv.ParseFloat(a.Value, 64)
 	y, _ := strconv.ParseFloat(b.Value, 64)

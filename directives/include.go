@@ -339,7 +339,7 @@ func (n PathNames) helpList() string {
 	if len(out) < 2 {
 		return diag.List(out)
 	}
-	return "one of " + diag.List(out)
+	return diag.Either(out)
 }
 
 // cycleFault returns the error for an include of path, a file that is already being included at i.stack[at].

@@ -104,6 +104,10 @@ func (w *Workspace) NewFragment(img *Image, args []Arg) (*fragments.Fragment, []
 		_, more := fragments.Parse(name, other.fragmentInfo())
 		for _, f := range more {
 			f.Notes = append(f.Notes, "`"+other.Name+"` is in the same directory, so this fragment would apply to it too")
+			if f.Code == fragments.CodeUnknownAxis {
+				f.Message = "`" + other.Name + "` has no axis `" + f.Primary().Span.Text() + "`"
+				f.Help = "add that axis to `" + other.Name + "` too, or move the two images into separate directories"
+			}
 			faults = append(faults, f)
 		}
 	}

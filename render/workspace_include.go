@@ -44,7 +44,11 @@ func (i *Image) loadInclude(directive string, n *yamltree.Node) (id string, root
 	default:
 		id = doc.file.Path
 		root, f.diags = doc.parse()
-		if params := root.Get(directives.KeyParams); params != nil {
+		switch params := root.Get(directives.KeyParams); {
+		case params == nil:
+		case len(params.Items) > 0:
+			f.expectKind(yamltree.Map, params, directives.KeyParams)
+		default:
 			f.checkSection("params", params, i)
 		}
 	}

@@ -90,9 +90,6 @@ func Print(w io.Writer, parts ...Part) error {
 	if more := len(all) - shown; more > 0 {
 		printed = append(printed, "and "+formatThousands(more)+" more; `--all-errors` prints them\n")
 	}
-	if first.Format == Short { // a line has no labels, which may be all that two diagnostics differ in
-		printed = slices.Compact(printed)
-	}
 	text := strings.Join(printed, "")
 	switch first.Format {
 	case JSON:
@@ -113,7 +110,12 @@ func (p Printer) condense(all []entry) []entry {
 	switch {
 	case p.Format == JSON:
 		return all
-	case p.All || p.Format == Short || p.Format == GitHub:
+	case p.Format == Short: // its lines have no labels, which may be all that two diagnostics differ in
+		return slices.CompactFunc(mergeDuplicates(all), func(a, b entry) bool {
+			return a.Message == b.Message && !a.Primary().Span.IsZero() &&
+				a.formatShort(&a.Diagnostic) == b.formatShort(&b.Diagnostic)
+		})
+	case p.All || p.Format == GitHub:
 		return mergeDuplicates(all)
 	}
 	return groupByCause(mergeDuplicates(all))

@@ -23,7 +23,9 @@ var colorCode = regexp.MustCompile("\x1b\\[(\\d+)m")
 
 // FuzzHighlight holds that colors never change the text.
 func FuzzHighlight(f *testing.F) {
-	for _, seed := range []string{"a: \"x\\ty\\u00e9\"\nb: 'it''s'\n", "a: |+\n\n  é\n\n---\n? [\n", "- !!x &a *b\n\t\"", "a: \xff"} {
+	for _, seed := range []string{
+		"a: \"x\\ty\\u00e9\"\nb: 'it''s'\n", "a: |+\n\n  é\n\n---\n? [\n", "- !!x &a *b\n\t\"", "a: \xff",
+	} {
 		f.Add(seed)
 	}
 	f.Fuzz(func(t *testing.T, text string) {

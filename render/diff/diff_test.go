@@ -153,11 +153,11 @@ motd: hello world → hello you   in all 8 cells of gizmo
   + gizmo/image.yaml:5:8  who: you
 `},
 		{"an order of lines that only moves", edit(t, base, "packages: [a, b]", "packages: [b, a]"), `
-packages: [a, b] → [b, a] (and 1 other change)   in all 8 cells of gizmo
+packages: [a, b] → [b, a] (and 1 other change of this value)   in all 8 cells of gizmo
   + gizmo/image.yaml:8:17  packages: [b, a]
 `},
 		{"a value that a template makes for each cell", edit(t, base, "motd: ${greeting}", "motd: ${edition}"), `
-motd: hello world → lite (and 1 other change)   in all 8 cells of gizmo
+motd: hello world → lite (and 1 other change of this value)   in all 8 cells of gizmo
   + gizmo/image.yaml:13:9  motd: ${edition}
 `},
 		{"maps in a list, one of which changed", edit(t, base, "/bin/false", "/bin/true"), `

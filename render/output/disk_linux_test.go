@@ -22,7 +22,7 @@ func TestCompareNamedPipe(t *testing.T) {
 		t.Skip(err)
 	}
 	_, messages := apply(t, full(dir, file("a", "text: 1\n")))
-	want := []string{"T0703 cannot write `OUT/a`: something with this name exists that is not a regular file"}
+	want := []string{"T0703 cannot write `OUT/a`: it exists and is not a regular file"}
 	if diff := cmp.Diff(want, messages); diff != "" {
 		t.Error(diff)
 	}

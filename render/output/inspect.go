@@ -36,7 +36,7 @@ var (
 	errIsGit      = errors.New("git keeps its own files there")
 	errLongName   = fmt.Errorf("its name is longer than %d bytes", maxName)
 	errIsLink     = errors.New("a symbolic link with this name exists")
-	errNotRegular = errors.New("something with this name exists that is not a regular file")
+	errNotRegular = errors.New("it exists and is not a regular file")
 )
 
 // maxName is the longest file name in bytes that file systems accept.

@@ -136,7 +136,7 @@ func TestCompareObstacles(t *testing.T) {
 			[]string{"parent/out/.tailor-manifest.json/x"}, nil,
 			[]string{
 				"T0703 cannot write `OUT/.tailor-manifest.json`: " +
-					"something with this name exists that is not a regular file",
+					"it exists and is not a regular file",
 			},
 		},
 		{
@@ -145,7 +145,7 @@ func TestCompareObstacles(t *testing.T) {
 			[][2]string{{"parent/out/.tailor-manifest.json", "x"}},
 			[]string{
 				"T0703 cannot write `OUT/.tailor-manifest.json`: " +
-					"something with this name exists that is not a regular file",
+					"it exists and is not a regular file",
 			},
 		},
 	}
