@@ -203,11 +203,7 @@ func (c *checker) checkKeys(n *yamltree.Node) bool {
 			c.report(CodeReservedDirective, e.Key.Span, "the directive `"+name+"` is reserved",
 				"move this key into a fragment for each variant, such as `by-edition/pro.yaml`, with its value written directly")
 		case name != KeyMatch && !slices.Contains(names, name):
-			message := "unknown directive `" + name + "`"
-			if name == KeyParams {
-				message = "`$params` cannot be used here"
-			}
-			c.report(CodeUnknownDirective, e.Key.Span, message, unknownDirectiveHelp(e, names))
+			c.report(CodeUnknownDirective, e.Key.Span, unknownDirectiveMessage(name), unknownDirectiveHelp(e, names))
 		case !slices.Contains(listEdits, name):
 			alone = cmp.Or(alone, e.Key)
 		}

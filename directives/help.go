@@ -31,11 +31,19 @@ func conflictHelp(at *pathState, from []Contribution) string {
 			"write it directly"
 	case IsDirective(last.Node):
 		return "to replace the whole value, write `" + key + "{ $set: [...] }`"
-	case last.Kind() == yamltree.Scalar && from[0].Kind() == yamltree.List:
+	}
+	return overrideHelp(key, last, from[0].Kind())
+}
+
+// overrideHelp returns the help for the plain value last, which conflicts with a value of the kind inherited. key is a
+// result of keyText.
+func overrideHelp(key string, last Contribution, inherited yamltree.Kind) string {
+	switch {
+	case last.Kind() == yamltree.Scalar && inherited == yamltree.List:
 		return "to add to the list, " + offerList(key, last.Node)
-	case len(last.Node.Entries) > 0 && from[0].Kind() == yamltree.List:
+	case len(last.Node.Entries) > 0 && inherited == yamltree.List:
 		return "to add this map as an item, put `- ` before its first key; to replace the list, " + offerSet(key, last.Node)
-	case last.Kind() == yamltree.Scalar && from[0].Kind() == yamltree.Map:
+	case last.Kind() != yamltree.Map && inherited == yamltree.Map:
 		return "to change one value of the map, write its key below `" + strings.TrimSpace(key) +
 			"`; to replace the whole map, " + offerSet(key, last.Node)
 	}
@@ -75,6 +83,14 @@ func resolveSynonym(name string) string {
 		return KeyUse
 	}
 	return name
+}
+
+// unknownDirectiveMessage returns the message for a key that starts with `$` and is not allowed in a config.
+func unknownDirectiveMessage(name string) string {
+	if name == KeyParams {
+		return "`$params` cannot be used here"
+	}
+	return "unknown directive `" + name + "`"
 }
 
 // unknownDirectiveHelp says what to write instead of a key that starts with `$` and is none of the directives.

@@ -103,9 +103,9 @@ func (k keySpec) unknownKeyHelp(e yamltree.Entry) string {
 		return "put `" + key + "` below `config:`"
 	case hasConfig && ic.SectionOf(key) != "" && habit.KeyHelp(key) == "":
 		return "move it into the config: `config: { " + ic.SectionOf(key) + ": { " + key + ": ... } }`"
-	case hasConfig && key == "include" && len(e.Value.Items) > 0 && e.Value.Items[0].Kind == yamltree.Map:
+	case hasConfig && isIncludeOfCells(e):
 		return habit.KeyHelp("only")
-	case key == "enabled" && e.Value.Value == "true", key == "disabled" && e.Value.Value == "false":
+	case slices.Contains([]string{"enabled: true", "disabled: false"}, key+": "+e.Value.Value):
 		return "remove it, since everything is enabled unless it has `skip: true`"
 	case k.otherToolHelp(key) != "":
 		return k.otherToolHelp(key)
@@ -113,6 +113,11 @@ func (k keySpec) unknownKeyHelp(e yamltree.Entry) string {
 		return diag.Suggest(key, k.names, "move it under `config:` if it is a key of Image Customizer; otherwise remove it")
 	}
 	return diag.Suggest(key, k.names, "the keys are "+diag.List(k.names))
+}
+
+// isIncludeOfCells reports whether e is an `include` with a list of maps, as in the matrix of a CI system.
+func isIncludeOfCells(e yamltree.Entry) bool {
+	return e.Key.Name == "include" && len(e.Value.Items) > 0 && e.Value.Items[0].Kind == yamltree.Map
 }
 
 // otherToolHelp returns the help for a top-level key that comes from the syntax of another tool, or "".

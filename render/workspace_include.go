@@ -87,5 +87,5 @@ func (w *Workspace) missingIncludeHelp(n *yamltree.Node, name string) string {
 	case named:
 		return "create it, since each selected cell needs its own file"
 	}
-	return "paths are relative to the directory of the image"
+	return "paths are relative to the directory of the image, also in a fragment or an included file"
 }

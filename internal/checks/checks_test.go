@@ -126,7 +126,7 @@ func TestRequire(t *testing.T) {
 
 func TestUnique(t *testing.T) {
 	t.Parallel()
-	const help = "; give one of the two another value, or remove it\n"
+	const help = "; change or remove one of the two; to change an inherited list item, use `$merge`\n"
 	for _, tt := range []struct{ pattern, config, want string }{
 		{"a[*]", "{a: [x, y, 1, '1', 1.0, 01, ~, ~, true, 'true']}", ""},
 		{"a[*]", "{a: [x, \"x\"]}", "T0431 \"x\" (again here): `\"x\"` occurs twice at `a[*]`; first here: x" + help},

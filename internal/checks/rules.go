@@ -110,7 +110,7 @@ func Unique(c Config, r *Rule) []diag.Diagnostic {
 				c.label(first.path, first.node, "first here"),
 				{Span: r.Span, Text: "must be unique"},
 			},
-			Help: "give one of the two another value, or remove it",
+			Help: "change or remove one of the two; to change an inherited list item, use `$merge`",
 		}
 		if first.node.Span == n.Span {
 			d.Notes = []string{"it is written once and used twice"}

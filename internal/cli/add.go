@@ -26,14 +26,31 @@ func (s *run) printSummary(summary *engine.Summary, diags engine.Diagnostics) er
 		fmt.Fprint(s.out, paragraph)
 	}
 	if len(summary.Next) > 0 && !s.isOn("quiet") {
-		var t diag.Table
-		for _, next := range summary.Next {
-			t.Add("  "+diag.CommandFromStart(s.style, next.Command), next.Purpose)
-		}
-		s.printText("\nnext:\n" + t.String())
+		s.printNext(summary.Next)
 	}
 	if summary.Hint != "" {
 		s.printText("\n" + diag.KeepLocation(s.style, summary.Hint) + "\n")
 	}
 	return s.out.Flush()
+}
+
+// printNext prints the commands that the user may run next, each with its purpose. If a command needs several lines on
+// the terminal, the purposes go below the commands.
+func (s *run) printNext(suggestions []engine.Suggestion) {
+	var table diag.Table
+	var stacked strings.Builder
+	isWrapped := false
+	for _, next := range suggestions {
+		command := "  " + diag.CommandFromStart(s.style, next.Command)
+		table.Add(command, next.Purpose)
+		wrapped := s.outTerminal.WrapCommand(command, len("    "))
+		isWrapped = isWrapped || wrapped != command
+		stacked.WriteString(wrapped + "\n" + s.outTerminal.Fit("      "+next.Purpose) + "\n")
+	}
+	fmt.Fprint(s.out, "\nnext:\n")
+	if isWrapped {
+		fmt.Fprint(s.out, stacked.String())
+	} else {
+		s.printText(table.String())
+	}
 }

@@ -21,7 +21,7 @@ func (s *run) asksForCode(ctx context.Context) bool {
 		return false
 	}
 	name := s.posArgs[0].Value
-	isCode, _ := regexp.MatchString(`^[Tt]\d{4}$`, name)
+	isCode, _ := regexp.MatchString(`^[Tt]\d{3,4}$`, name)
 	if isCode {
 		engine.Inspect(ctx, engine.Options{Workspace: s.flagArg("manifest")}, func(w *render.Workspace) {
 			isCode = w.Image(name) == nil
@@ -32,13 +32,14 @@ func (s *run) asksForCode(ctx context.Context) bool {
 
 // explainCode prints the section of docs/errors.md for the code in arg.
 func (s *run) explainCode(arg render.Arg) error {
-	code := strings.ToUpper(arg.Value)
+	code := fmt.Sprintf("T%04s", arg.Value[1:]) // also for t0401 and T401
 	_, section, found := strings.Cut(docs.Errors, "\n## "+code+": ")
 	if !found {
 		s.usage.Add(diag.New(render.CodeUnknownName, arg.Span, "unknown error code `"+arg.Value+"`",
 			"use the code in brackets at the start of a message, such as T0401 in `error[T0401]`"))
 	}
-	if s.checkFormatWith("an error code", "text"); !s.ok() {
+	s.checkFormatWith("an error code", "text")
+	if !s.ok() {
 		return nil
 	}
 	_, err := s.out.WriteString(code + ": " + sectionText(section, s.outTerminal))

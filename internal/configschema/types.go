@@ -65,7 +65,7 @@ func scalarHelp(want []string, n *yamltree.Node) string {
 	switch {
 	case wants("string"):
 		return "put quotes around it: `\"" + written + "\"`"
-	case template.Is(n.Span.Text()) && (wants("boolean") || wants("integer") || wants("number")):
+	case template.Is(n.Span.Text()) && slices.ContainsFunc([]string{"boolean", "integer", "number"}, wants):
 		return "only a `${param}` that stands alone, without quotes, keeps the type of its param; axis values are strings"
 	case wants("boolean") && is("true yes y on"):
 		return "write `true`"
@@ -75,7 +75,7 @@ func scalarHelp(want []string, n *yamltree.Node) string {
 		return "write `true` or `false`"
 	case wants("integer") && n.Type == yamltree.Float:
 		return "write a whole number"
-	case (wants("integer") || wants("number")) && notNumber == nil:
+	case slices.ContainsFunc([]string{"integer", "number"}, wants) && notNumber == nil:
 		return "write it without quotes: `" + written + "`"
 	}
 	return ""

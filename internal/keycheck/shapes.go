@@ -66,12 +66,8 @@ func shapeHelp(n *yamltree.Node, key *yamltree.Key, t *ic.Type) string {
 		return "write the item without the list around it: remove the `- ` or the brackets"
 	case t.Shape == ic.Map:
 		return mapHelp(n, key, t)
-	case t.Shape == ic.Boolean && template.Is(n.Span.Text()):
-		return "only a `${param}` that stands alone, without quotes, gives a boolean, and only if the param is one"
-	case t.Shape == ic.Boolean && n.Kind == yamltree.Scalar && n.Style != yamltree.Plain:
-		return "write `true` or `false`, without quotes"
 	case t.Shape == ic.Boolean:
-		return "write `true` or `false`"
+		return booleanHelp(n)
 	case t.Shape == ic.Integer:
 		return numberHelp(n)
 	case t.Values != nil || t.Syntax != nil:
@@ -114,12 +110,30 @@ func mapHelp(n *yamltree.Node, key *yamltree.Key, t *ic.Type) string {
 		return "write a map; its keys are " + diag.List(t.KeyNames())
 	case !canShowInHelp(n):
 		return "put the " + n.Kind.String() + " below the key " + diag.Either(candidates)
-	case key == nil && candidates[0] == "path" && t.Get("content") != nil && strings.Contains(n.Value, " "): // a command
-		return "write `{ content: " + flowText(n) + " }` as the item"
 	case key == nil:
-		return "write `{ " + candidates[0] + ": " + flowText(n) + " }` as the item"
+		return "write `{ " + itemKey(n, t, candidates[0]) + ": " + flowText(n) + " }` as the item"
 	}
 	return "write `" + key.Name + ": { " + candidates[0] + ": " + flowText(n) + " }`"
+}
+
+// itemKey returns the key for the scalar n in an item of the type t: usual, or `content` if n is a command and not the
+// path of a script.
+func itemKey(n *yamltree.Node, t *ic.Type, usual string) string {
+	if usual == "path" && t.Get("content") != nil && strings.Contains(n.Value, " ") {
+		return "content"
+	}
+	return usual
+}
+
+// booleanHelp returns the help for n, which should be a boolean.
+func booleanHelp(n *yamltree.Node) string {
+	switch {
+	case n.Kind == yamltree.Scalar && template.Is(n.Span.Text()):
+		return "`${param}` is a boolean only if the param is one, and if it is the whole value and has no quotes"
+	case n.Kind == yamltree.Scalar && n.Style != yamltree.Plain:
+		return "write `true` or `false`, without quotes"
+	}
+	return "write `true` or `false`"
 }
 
 // numberHelp returns the help for n, which should be an integer.

@@ -28,24 +28,25 @@ func (t Terminal) Fit(text string) string {
 
 // fitLines fits lines, and joins them. A column that must move to the next line in one row moves in all of them.
 func (t Terminal) fitLines(lines []string) string {
-	rows, moved := make([]row, len(lines)), map[int]bool{}
-	for i, line := range lines {
-		rows[i] = splitRow(line)
-		if at := t.firstMoved(rows[i]); at > 0 {
-			moved[rows[i].column(at)] = true
+	moved := map[int]bool{}
+	for _, line := range lines {
+		r := splitRow(line)
+		if at := t.firstMoved(r); at > 0 {
+			moved[r.column(at)] = true
 		}
 	}
-	for i, r := range rows {
-		at := 1
+	var fitted []string
+	for _, line := range lines {
+		r, at := splitRow(line), 1
 		for at < len(r.fields) && !moved[r.column(at)] {
 			at++
 		}
-		lines[i] = t.wrapRow(row{r.indent, r.fields[:at]})
+		fitted = append(fitted, t.wrapRow(row{r.indent, r.fields[:at]}))
 		if at < len(r.fields) {
-			lines[i] += "\n" + t.fitLines([]string{row{r.indent + rowIndent, r.fields[at:]}.String()})
+			fitted = append(fitted, t.fitLines([]string{row{r.indent + rowIndent, r.fields[at:]}.String()}))
 		}
 	}
-	return strings.Join(lines, "\n")
+	return strings.Join(fitted, "\n")
 }
 
 // firstMoved returns the index of the first field of r that must move to the next line, or 0 if none must.

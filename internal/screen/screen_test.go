@@ -37,7 +37,7 @@ func TestFit(t *testing.T) {
 			"colors take no room", "\x1b[1mone two three four five six seven eight\x1b[0m\n",
 			"\x1b[1mone two three four five six seven eight\x1b[0m\n",
 		},
-		{"wide letters", strings.Repeat("漢字 ", 9) + "\n", strings.Repeat("漢字 ", 7) + "漢字\n  漢字\n"},
+		{"wide letters", strings.Repeat("漢字 ", 8) + "文字\n", strings.Repeat("漢字 ", 7) + "漢字\n  文字\n"},
 	} {
 		if got := (screen.Terminal{Width: 40}).Fit(test.text); got != test.want {
 			t.Errorf("%s:\n%s\nwant:\n%s", test.name, got, test.want)

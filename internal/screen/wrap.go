@@ -16,7 +16,18 @@ func (t Terminal) Wrap(line string, hang int) string {
 	return w.done.String() + strings.TrimRight(w.line, " ")
 }
 
-// wrapper collects the lines of [Terminal.Wrap].
+// WrapCommand is like [Terminal.Wrap] for a line that is a shell command. The result works when it is pasted.
+func (t Terminal) WrapCommand(line string, hang int) string {
+	if t.fits(line) {
+		return line
+	}
+	command := strings.TrimLeft(line, " ")
+	w := wrapper{width: t.Width, hang: hang, line: line[:len(line)-len(command)]}
+	w.addCommand(command)
+	return w.done.String() + w.line
+}
+
+// wrapper collects the lines of a wrapped text.
 type wrapper struct {
 	width, hang int
 	done        strings.Builder // the finished lines
@@ -37,9 +48,20 @@ func (w *wrapper) addPhrase(phrase string) {
 				continue
 			}
 			for part := range strings.SplitAfterSeq(word, ",") {
-				w.add(part)
+				w.addPath(part)
 			}
 		}
+	}
+}
+
+// addPath adds a word, and splits it after slashes if it is wider than the terminal.
+func (w *wrapper) addPath(word string) {
+	if trimmedWidth(word) <= w.width {
+		w.add(word)
+		return
+	}
+	for part := range strings.SplitAfterSeq(word, "/") {
+		w.add(part)
 	}
 }
 

@@ -145,8 +145,8 @@ func (t tracer) missingFileWarning(m mention, got *searchResult) diag.Diagnostic
 		return m.warning(CodeNoFile, message+": it is a broken link", got.problems[0].help)
 	}
 	return m.warning(CodeNoFile, message, t.suggestPath(t.img, t.dir, m.value,
-		"paths are relative to "+t.describeDir()+"; if a later step creates the file, list it in `generated:`; to "+
-			"skip this check, render with `--assets none`"))
+		"paths are relative to "+t.describeDir()+"; if a later step creates the file, list it in `generated:`; "+
+			"`tailor render --assets none` skips this check"))
 }
 
 // describeDir describes, for a message, the directory that paths are relative to.

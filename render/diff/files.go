@@ -148,12 +148,13 @@ type reach struct {
 }
 
 func (r reach) hasCell(c Cell) bool {
+	base := c.Cell.ResolvedBase().Path
 	has := func(name string) bool { return r.hasFile(c.inWorkspace(name)) }
 	isInput := func(a *bundle.Asset) bool {
 		return has(a.Path) || a.Config != nil && slices.ContainsFunc(sourcesOf(a.Config.Cell), r.hasFile)
 	}
 	return slices.ContainsFunc(sourcesOf(c.Cell), r.hasFile) || r.inputs.Has(&c.Config, isInput) ||
-		slices.ContainsFunc(c.Named, has) // a base image is no input of the digest
+		slices.ContainsFunc(c.Named, has) || base != "" && r.hasFile(base) // a base image is no input of the digest
 }
 
 func (r reach) hasFile(file string) bool {

@@ -60,7 +60,8 @@ func (r *run) diff(c CompareOptions) (*diff.Result, error) {
 type Effect struct {
 	// Slugs are the cells that are new or have another digest, and Removed those that are gone.
 	Slugs, Removed []string
-	// OfFiles is true if files were named. Slugs are then the cells that use them.
+	// OfFiles is true if files were named. Slugs are then the cells that use them, and Removed those that used a
+	// deleted one and are gone.
 	OfFiles bool
 }
 

@@ -88,7 +88,7 @@ func read(arg render.Arg, name string) (c Config, _ []diag.Diagnostic) {
 }
 
 // Missing returns a pattern for each file that configs in a directory name and that is not there. It matches no other
-// file, because what `generated:` lists does not count for the digest.
+// file, because the digest ignores what `generated:` lists.
 func Missing(dir string, configs []Config) []string {
 	var out []string
 	for _, c := range configs {

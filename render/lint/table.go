@@ -77,7 +77,7 @@ func mergeLints() []lint {
 			effect: (*Linter).recordRemoves, finish: (*Linter).unmatchedRemoves,
 		},
 		{
-			codes: codes(render.CodeNoTarget, render.CodeIdleUnset), doc: "a directive that meets nothing",
+			codes: codes(render.CodeNoTarget, render.CodeIdleUnset), doc: "a directive without a target",
 			merge: (*Linter).recordTargets, image: (*Linter).checkTargets,
 		},
 		{

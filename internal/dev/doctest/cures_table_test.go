@@ -5,6 +5,7 @@ var noCure = map[string]string{
 	"T0101": "only names a directive, and offers no line",
 	"T0210": "only names a directive for inherited outputs, and the example inherits none",
 	"T0305": "the text in backquotes is part of the reason",
+	"T0431": "only names a directive for inherited items, and the example inherits none",
 	"T0443": "only names the directive to remove",
 	"T0508": "the text in backquotes is part of the reason",
 	"T0522": "the text in backquotes is part of the reason",

@@ -127,7 +127,8 @@ func (s *Comparison) affectedByFiles(ctx context.Context, w positionalArgs) (*Ef
 	}
 	isReached := load.SlugSet(reached)
 	slugs := slices.DeleteFunc(slugsOf(d.Cells), func(slug string) bool { return !isReached(slug) })
-	return &Effect{Slugs: slugs, OfFiles: true}, nil
+	removed := slices.Compact(slices.Sorted(slices.Values(slices.DeleteFunc(reached, load.SlugSet(slugs)))))
+	return &Effect{Slugs: slugs, Removed: removed, OfFiles: true}, nil
 }
 
 // usersIn returns the cells that used files in the revision last, before the files were deleted. If that revision does
@@ -138,7 +139,8 @@ func (s *Comparison) usersIn(ctx context.Context, last string, files []string, n
 		return nil, err
 	}
 	err := past.load(ctx, now.checkout)
-	if past.ignoreBrokenRevision(&now.report); past.Plan == nil {
+	past.ignoreBrokenRevision(&now.report)
+	if past.Plan == nil {
 		return slugsOf(now.Cells), err
 	}
 	return diff.Reached(past.Cells, now.Place, files), err

@@ -50,11 +50,12 @@ func (s *Set) Fault(name string, err error) *diag.Diagnostic {
 	case errors.Is(err, fs.ErrExist):
 		code, message = CodeExists, "`"+shown+"` already exists"
 		help = "move it away, or choose another name or directory"
-		if path.Base(name) == layout.Workspace {
+		switch {
+		case path.Base(name) == layout.Workspace:
 			help = "add an image to its workspace with `tailor add image NAME`, or choose another directory"
-		} else if name == layout.Image { // its name does not depend on that of the image
+		case name == layout.Image: // its name does not depend on that of the image
 			help = "move it away, or run this command in another directory"
-		} else if layout.IsFragment(name) {
+		case layout.IsFragment(name):
 			help = "edit the existing file instead, or move it away"
 		}
 	case errors.Is(err, errGit):

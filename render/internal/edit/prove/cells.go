@@ -47,13 +47,7 @@ func (p *proof) checkCells() error {
 	}
 	p.checkStaleConfigs()
 	p.checkExportDir()
-	for _, name := range slices.Sorted(maps.Keys(p.affected)) {
-		slugs, verb := slices.Compact(p.affected[name]), "reads"
-		if len(slugs) > 1 {
-			verb = "read"
-		}
-		p.note("also affects %s, which %s %s", strings.Join(slugs, ", "), verb, name)
-	}
+	p.noteAffected()
 	return p.refused()
 }
 
@@ -134,4 +128,15 @@ func (p *proof) refuseCell(s *snapshot, c *bundle.Config, verb string) {
 		}
 	}
 	p.refuse(unproved(message, helpEditByHand), files...)
+}
+
+// noteAffected adds a note for each changed file that other cells read.
+func (p *proof) noteAffected() {
+	for _, name := range slices.Sorted(maps.Keys(p.affected)) {
+		slugs, verb := slices.Compact(p.affected[name]), "reads"
+		if len(slugs) > 1 {
+			verb = "read"
+		}
+		p.note("also affects %s, which %s %s", strings.Join(slugs, ", "), verb, name)
+	}
 }

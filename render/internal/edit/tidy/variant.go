@@ -53,7 +53,7 @@ func (t *tidier) writeVariant(ctx context.Context, c *cell) error {
 	}
 	if !want.Has(yamltree.HasDirective) { // otherwise placement reports that a config cannot have directives
 		t.restate(t.writerFor([]*cell{c}), c, own, trees, want)
-		if t.Apply(placement.Step{Trees: trees, Cells: []*cell{c}, Changes: true, Says: "the rest of the new config"}) {
+		if t.Apply(placement.Step{Trees: trees, Cells: []*cell{c}, Changes: true, Says: "its other values"}) {
 			t.newFragments[c] = own
 		}
 	}
