@@ -28,7 +28,8 @@ func flowText(n *yamltree.Node) string {
 
 // quoteForFlow quotes the plain scalar text if it would not be read as one scalar inside `{ }` or `[ ]`.
 func quoteForFlow(text string) string {
-	if text == "" || strings.ContainsAny(text, ",[]{}?") || strings.HasPrefix(text, ":") {
+	if text == "" || strings.ContainsAny(text, ",[]{}?") || strings.ContainsAny(text[:1], ":\"'&*!|>%@#`") ||
+		strings.HasPrefix(text+" ", "- ") {
 		return "'" + strings.ReplaceAll(text, "'", "''") + "'"
 	}
 	return text

@@ -8,9 +8,11 @@ import (
 	"sync"
 )
 
-// suggestedCommand matches a command in backquotes whose meaning depends on the current directory.
+// suggestedCommand matches a command in backquotes whose meaning depends on the current directory. That of another
+// program must follow a word such as "run", which tells it from a value of the user that looks like a command.
 var suggestedCommand = sync.OnceValue(func() *regexp.Regexp {
-	return regexp.MustCompile("`(tailor [a-z]|git (add|config|fetch|lfs|sparse-checkout|submodule) |(rm|chmod|ln) )[^`]*`")
+	return regexp.MustCompile("`tailor [a-z][^`]*`|" +
+		"(run|with|;) `(git (add|config|fetch|lfs|sparse-checkout|submodule)|rm|chmod) [^`]*`")
 })
 
 // KeepLocation applies [CommandFromStart] to each command in backquotes that text suggests.
@@ -18,8 +20,9 @@ func KeepLocation(p Printer, text string) string {
 	if p.StartDir == "" && p.Manifest == "" {
 		return text
 	}
-	return suggestedCommand().ReplaceAllStringFunc(text, func(quoted string) string {
-		return "`" + CommandFromStart(p, strings.Trim(quoted, "`")) + "`"
+	return suggestedCommand().ReplaceAllStringFunc(text, func(match string) string {
+		before, command, _ := strings.Cut(strings.TrimSuffix(match, "`"), "`")
+		return before + "`" + CommandFromStart(p, command) + "`"
 	})
 }
 

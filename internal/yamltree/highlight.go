@@ -8,7 +8,7 @@ import (
 )
 
 // Highlight returns YAML with the color codes of a terminal. It only inserts codes, and resets them at the end of each
-// line, so the result can be split into lines. If the lexer loses track of the text, the rest has no colors.
+// line, so the result can be split into lines.
 func Highlight(text string) (colored string) {
 	defer func() {
 		if recover() != nil { // the lexer panics on some texts
@@ -22,8 +22,8 @@ func Highlight(text string) (colored string) {
 		for line := range strings.Lines(t.Origin) {
 			word := strings.TrimSpace(line)
 			before, after, found := strings.Cut(rest, word)
-			if !found {
-				return out.String() + rest
+			if !found { // the lexer changes the text of some escapes
+				break
 			}
 			if color != "" && word != "" {
 				word = "\x1b[" + color + "m" + word + "\x1b[0m"

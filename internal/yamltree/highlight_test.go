@@ -17,6 +17,9 @@ func TestHighlight(t *testing.T) {
 	if got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
+	if got := yamltree.Highlight("a: \"\\x1B\\e\"\nlast: 1\n"); !strings.Contains(got, "\x1b[36mlast") {
+		t.Errorf("the colors end at an escape: %q", got)
+	}
 }
 
 var colorCode = regexp.MustCompile("\x1b\\[(\\d+)m")

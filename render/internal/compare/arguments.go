@@ -91,7 +91,7 @@ func (w *positionalArgs) classify(
 	switch {
 	case !isPath && isRevision(ctx, repo, name):
 		w.sides = append(w.sides, word)
-	case w.takesFiles && (isThere || w.addDeleted(ctx, repo, file)):
+	case w.takesFiles && (isThere || w.addDeleted(ctx, repo, file, ws.Marker())):
 		w.files, w.fileArgs = append(w.files, file), append(w.fileArgs, word)
 	case mayBeCell(ws, name, isName):
 		return true
@@ -105,12 +105,13 @@ func (w *positionalArgs) classify(
 }
 
 // addDeleted adds file, which does not exist, to w.deleted if the history of repo has it, and reports whether it does.
-func (w *positionalArgs) addDeleted(ctx context.Context, repo *revision.Repository, file string) bool {
+// marker is the file that defines the workspace.
+func (w *positionalArgs) addDeleted(ctx context.Context, repo *revision.Repository, file, marker string) bool {
 	if repo == nil {
 		return false
 	}
 	last := repo.LastWith(ctx, path.Join(repo.Prefix, file))
-	if last != "" {
+	if last != "" && repo.Has(ctx, last, path.Join(repo.Prefix, marker)) { // otherwise it is older than the workspace
 		w.deleted[last] = append(w.deleted[last], file)
 	}
 	return last != ""
