@@ -15,9 +15,6 @@ var noCure = map[string]string{
 	"T0860": "needs a clone, and a repository to fetch the submodule from",
 }
 
-// large are the examples that take long, because they exceed a limit of tailor.
-var large = []string{"T0109", "T0113", "T0119", "T0410", "T0507", "T0690", "T0802"}
-
 // cures says how to follow the help of an example. Each cure is tried in a copy of its own. Without an entry,
 // "did you mean `x`?" replaces the primary span with x.
 var cures = map[string][]cure{

@@ -18,9 +18,10 @@ import (
 // again, and expects that the code is gone and that there is no error. Other warnings may remain, since the examples
 // are not complete configs. The table `cures` says how to apply an offer; its text always comes from the program.
 func TestCures(t *testing.T) {
+	long.Test(t)
 	t.Parallel()
 	examples := errorExamples(t)
-	for _, name := range slices.Concat(slices.Collect(maps.Keys(cures)), slices.Collect(maps.Keys(noCure)), large) {
+	for _, name := range slices.Concat(slices.Collect(maps.Keys(cures)), slices.Collect(maps.Keys(noCure))) {
 		if _, ok := examples[name]; !ok {
 			t.Errorf("a table names %s, which is not an example of docs/errors.md", name)
 		}
@@ -28,9 +29,6 @@ func TestCures(t *testing.T) {
 	for name, example := range examples {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			if slices.Contains(large, name) {
-				long.Test(t)
-			}
 			first := example.start(t)
 			for i, c := range curesFor(t, name, first.help) {
 				t.Run(strconv.Itoa(i+1), func(t *testing.T) {
