@@ -133,8 +133,7 @@ func exists(name string) bool {
 // isWorkspace reports whether name is a tailor.yaml, an image.yaml, or a directory that contains one.
 func isWorkspace(name string) bool {
 	base := filepath.Base(name)
-	return exists(filepath.Join(name, layout.Workspace)) || exists(filepath.Join(name, layout.Image)) ||
-		exists(name) && (base == layout.Workspace || base == layout.Image)
+	return layout.IsWorkspaceDir(name) || exists(name) && (base == layout.Workspace || base == layout.Image)
 }
 
 // namesAxis reports whether word names an axis, as `edition`, `--edition` and `edition=pro` do. `arch` is always an

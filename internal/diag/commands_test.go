@@ -32,7 +32,7 @@ func TestCommandFromStart(t *testing.T) {
 // quote another program.
 func TestQuotedOutputKeepsItsCommands(t *testing.T) {
 	t.Parallel()
-	d := diag.Diagnostic{Code: "T0710", Message: "failed", Notes: []string{"see `tailor slugs`:\ntry `rm cache`"}}
+	d := diag.Diagnostic{Code: "T0710", Message: "failed", Notes: []string{"see `tailor slugs`:\nrun `rm cache`"}}
 	var out strings.Builder
 	if err := diag.Print(&out, diag.Part{Printer: diag.Printer{StartDir: "ws"}, List: []diag.Diagnostic{d}}); err != nil {
 		t.Fatal(err)

@@ -3,7 +3,9 @@
 package layout
 
 import (
+	"os"
 	"path"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -84,4 +86,14 @@ func Overlaps(globs []string, dir string) bool {
 // EscapeGlob returns a doublestar pattern that matches only the literal path name.
 func EscapeGlob(name string) string {
 	return strings.NewReplacer(`*`, `\*`, `?`, `\?`, `[`, `\[`, `]`, `\]`, `{`, `\{`, `}`, `\}`, `\`, `\\`).Replace(name)
+}
+
+// IsWorkspaceDir reports whether the directory dir on the disk has a tailor.yaml or an image.yaml.
+func IsWorkspaceDir(dir string) bool {
+	for _, name := range []string{Workspace, Image} {
+		if _, err := os.Stat(filepath.Join(dir, name)); err == nil {
+			return true
+		}
+	}
+	return false
 }

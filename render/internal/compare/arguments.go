@@ -117,14 +117,6 @@ func (w *positionalArgs) addDeleted(ctx context.Context, repo *revision.Reposito
 	return last != ""
 }
 
-// holdsWorkspace reports whether dir has a tailor.yaml or an image.yaml.
-func holdsWorkspace(dir string) bool {
-	return slices.ContainsFunc([]string{layout.Workspace, layout.Image}, func(name string) bool {
-		_, err := os.Stat(filepath.Join(dir, name))
-		return err == nil
-	})
-}
-
 func isImageOrSlug(ws *render.Workspace, word string) bool {
 	return ws.Image(word) != nil || !layout.IsYAML(word) && ws.Knows(word)
 }
@@ -199,7 +191,7 @@ func (w positionalArgs) rewordUnknown(faults []diag.Diagnostic) []diag.Diagnosti
 			faults[i].Message = "`" + name + "` is not an image, a cell, a revision or a file"
 		}
 		faults[i].Help = diag.Suggest(name, w.refs, f.Help)
-		if relpath.IsDir(name) && holdsWorkspace(name) {
+		if relpath.IsDir(name) && layout.IsWorkspaceDir(name) {
 			faults[i].Help = "to compare with the workspace in that directory, write `./" + name + "`"
 		}
 	}

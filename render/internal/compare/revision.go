@@ -133,7 +133,7 @@ func unknownHelp(e *revision.UnknownError) string {
 		return "the repository has no commit yet"
 	case err == nil && !info.IsDir():
 		return "it is a file: name the directory of a workspace; `tailor affected FILE` lists the cells that use a file"
-	case holdsWorkspace(e.Revision):
+	case layout.IsWorkspaceDir(e.Revision):
 		return "to compare with the workspace in that directory, write `" + e.Revision + "/`"
 	case isRange:
 		return "name one revision; `tailor diff " + e.Revision + "` compares both"
