@@ -41,6 +41,8 @@ func BenchmarkCurrent(b *testing.B) {
 			b.ReportMetric(float64(withMake.wall())/float64(before.wall()), "x-make")
 			b.ReportMetric(float64(withBuild.wall())/float64(before.wall()), "x-build")
 			b.ReportMetric(float64(withBuild.cpu())/float64(before.cpu()), "x-build-cpu")
+			b.ReportMetric(float64(withMake.wall().Microseconds())/1000, "make-ms")
+			b.ReportMetric(float64(withBuild.wall().Microseconds())/1000, "build-ms")
 			b.ReportMetric(float64(before.wall().Microseconds())/1000, "baseline-ms")
 			b.ReportMetric(0, "ns/op")
 		})
