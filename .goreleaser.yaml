@@ -1,4 +1,4 @@
-# Releases: docs/how-to/release.md. The same commit gives the same bytes: every time in it is that of the commit.
+# Releases: docs/internals/release.md. The same commit gives the same bytes: every time in it is that of the commit.
 version: 2
 
 project_name: tailor
@@ -47,7 +47,9 @@ archives:
       - { src: docs/*.md, info: *file }
       - { src: docs/*/*.md, info: *file }
       - { src: docs/*.png, info: *file }
+      - { src: docs/*.svg, info: *file }
       - { src: docs/schema/*.json, info: *file }
+      - { src: testdata/examples/**/*, info: *file } # the manual links to it, and runs in it
       - { src: release/completions/*, dst: completions, info: *file }
       - { src: release/man/*, dst: man, info: *file }
       - { src: release/licenses/**/*, dst: licenses, info: *file }

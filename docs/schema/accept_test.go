@@ -6,13 +6,13 @@ import (
 	"os"
 	"path"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/rogpeppe/go-internal/txtar"
 	"github.com/santhosh-tekuri/jsonschema/v6"
 
+	"tailor/internal/dev/docpage"
 	"tailor/internal/diag"
 	"tailor/render"
 )
@@ -43,8 +43,6 @@ func TestAccepted(t *testing.T) {
 	}
 }
 
-var block = regexp.MustCompile("(?ms)^```txtar\n(.*?)```$")
-
 // workspaces returns directories with a tailor.yaml, or with an image.yaml alone. TAILOR_WORKSPACES names a
 // directory with more.
 func workspaces(t *testing.T) []string {
@@ -53,18 +51,22 @@ func workspaces(t *testing.T) []string {
 	if more := os.Getenv("TAILOR_WORKSPACES"); more != "" {
 		roots = append(roots, more)
 	}
-	unpack := func(text string) {
+	unpack := func(archive *txtar.Archive) {
 		dir := t.TempDir()
-		if err := txtar.Write(txtar.Parse([]byte(text)), dir); err == nil { // some have files that cannot be
+		if err := txtar.Write(archive, dir); err == nil { // some have files that cannot be
 			roots = append(roots, dir)
 		}
 	}
 	for _, name := range files(t, "../../testdata/script", ".txtar") {
-		unpack(read(t, name))
+		unpack(txtar.Parse([]byte(read(t, name))))
 	}
 	for _, name := range append(files(t, "..", ".md"), "../../README.md") {
-		for _, m := range block.FindAllStringSubmatch(read(t, name), -1) {
-			unpack(m[1])
+		for _, example := range docpage.Examples(read(t, name)) {
+			var archive txtar.Archive
+			for name, text := range docpage.Files(example) {
+				archive.Files = append(archive.Files, txtar.File{Name: name, Data: []byte(text)})
+			}
+			unpack(&archive)
 		}
 	}
 	var out []string

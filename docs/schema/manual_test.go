@@ -14,7 +14,7 @@ import (
 // TestManual checks that the page about editors shows the lines and the settings that lead to the schemas.
 func TestManual(t *testing.T) {
 	t.Parallel()
-	page := read(t, "../how-to/editor.md")
+	page := read(t, "../how-to/editor-and-shell.md")
 	for _, line := range []string{
 		schema.Modeline("tailor", ""), schema.Modeline("image", "gizmo"), schema.Modeline("fragment", "gizmo/by-edition"),
 		schema.Modeline("image", "."),

@@ -6,7 +6,7 @@
 //
 //	tailor schema image > .tailor/image.schema.json
 //
-// docs/how-to/editor.md is the manual.
+// docs/how-to/editor-and-shell.md is the manual.
 package schema
 
 import (

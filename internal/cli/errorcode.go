@@ -50,19 +50,26 @@ func (s *run) explainCode(arg render.Arg) error {
 func sectionText(markdown string, t screen.Terminal) string {
 	const fence = "```"
 	markdown = regexp.MustCompile(`(?m)^##? T0`).Split(markdown, 2)[0]
-	var blocks []string
+	caption := regexp.MustCompile("^\\*\\*`(.+)`\\*\\*(.*)$") // the name of a file, above its content
+	var text strings.Builder
 	for i, part := range strings.Split(markdown, fence) {
 		if i%2 == 1 {
-			blocks = append(blocks, exampleText(part, t))
+			text.WriteString(exampleText(part, t) + "\n\n")
 			continue
 		}
 		for paragraph := range strings.SplitSeq(strings.TrimSpace(part), "\n\n") {
-			if paragraph != "" {
-				blocks = append(blocks, paragraphText(paragraph, t))
+			switch file := caption.FindStringSubmatch(paragraph); {
+			case paragraph == "" || strings.HasPrefix(paragraph, "<!--"):
+			case file == nil:
+				text.WriteString(paragraphText(paragraph, t) + "\n\n")
+			case file[2] == "":
+				text.WriteString(file[1] + ":\n")
+			default: // an empty file, which has a sentence instead of a block
+				text.WriteString(file[1] + file[2] + "\n\n")
 			}
 		}
 	}
-	return strings.Join(blocks, "\n\n") + "\n"
+	return strings.TrimSuffix(text.String(), "\n")
 }
 
 // paragraphText wraps a paragraph or a list for t, or to the width of the help. A link becomes its text and the page.
@@ -86,17 +93,14 @@ func paragraphText(paragraph string, t screen.Terminal) string {
 	return strings.Join(items, "\n")
 }
 
-// exampleText indents a code block, which starts with its language. In a txtar block, each file gets a title. In a
-// console block, the messages are wrapped for t.
+// exampleText indents a code block, which starts with its language. In a console block, the messages are wrapped
+// for t.
 func exampleText(block string, t screen.Terminal) string {
 	language, text, _ := strings.Cut(strings.TrimSuffix(block, "\n"), "\n")
 	lines := strings.Split(text, "\n")
 	for i, line := range lines {
 		lines[i] = strings.TrimRight("  "+line, " ")
-		switch name, isTitle := strings.CutPrefix(line, "-- "); {
-		case language == "txtar" && isTitle:
-			lines[i] = strings.Repeat("\n", min(i, 1)) + strings.TrimSuffix(name, " --") + ":"
-		case language == "console" && !strings.HasPrefix(line, "$ ") && !strings.Contains(line, " | "):
+		if language == "console" && !strings.HasPrefix(line, "$ ") && !strings.Contains(line, " | ") {
 			lines[i] = t.Wrap(lines[i], len(lines[i])-len(strings.TrimLeft(lines[i], " "))+len("  "))
 		}
 	}

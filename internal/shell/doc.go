@@ -8,6 +8,6 @@
 //	answer := shell.Answer{Candidates: []shell.Candidate{{Text: "render", Note: "write every config"}}}
 //	err := request.Print(os.Stdout, answer)
 //
-// Nothing on the line is expanded or run, not even `$(...)` and variables. docs/how-to/shell-completion.md is the
+// Nothing on the line is expanded or run, not even `$(...)` and variables. docs/how-to/editor-and-shell.md is the
 // manual.
 package shell

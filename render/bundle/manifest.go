@@ -26,7 +26,7 @@ const ManifestName = render.OutputManifest
 // ManifestVersion is the `version` of the manifests that tailor writes, and the latest that it reads.
 const ManifestVersion = 1
 
-// Manifest lists the files that tailor wrote into a directory. docs/reference/bundles.md explains the fields.
+// Manifest lists the files that tailor wrote into a directory. docs/internals/output-directories.md has the format.
 type Manifest struct {
 	Command string  `json:"command"`
 	Pending bool    `json:"pending"`

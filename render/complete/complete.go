@@ -3,7 +3,7 @@
 //
 //	answer := complete.Word(ws, selection, "SLUG", "gizmo_p") // selection is what is typed already
 //
-// In a workspace with errors it uses what can be read. docs/how-to/shell-completion.md is the manual.
+// In a workspace with errors it uses what can be read. docs/how-to/editor-and-shell.md is the manual.
 package complete
 
 import (

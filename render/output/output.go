@@ -12,7 +12,7 @@
 // those that were edited, belong to the user. Nothing is written outside of the directory, not even through symbolic
 // links.
 //
-// docs/reference/bundles.md describes all of it.
+// docs/reference/bundles.md describes it for users, and docs/internals/output-directories.md has the details.
 package output
 
 import (

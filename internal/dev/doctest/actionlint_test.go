@@ -4,9 +4,10 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
+
+	"tailor/internal/dev/docpage"
 )
 
 // linted is a repository whose workflows actionlint reads.
@@ -77,16 +78,16 @@ func TestActionlint(t *testing.T) {
 	}
 }
 
-var workflowBlock = regexp.MustCompile("(?ms)^```yaml(?: file=\\S+)?\n(# .github/workflows/.*?)```$")
-
 // workflowsIn returns the workflow of a file, or those of a page.
 func workflowsIn(name, text string) []string {
 	if filepath.Ext(name) != ".md" {
 		return []string{text}
 	}
 	var out []string
-	for _, m := range workflowBlock.FindAllStringSubmatch(text, -1) {
-		out = append(out, m[1])
+	for _, step := range docpage.Parse(text) {
+		if strings.HasPrefix(step.Name, ".github/workflows/") {
+			out = append(out, step.Text)
+		}
 	}
 	return out
 }
@@ -96,7 +97,7 @@ func workflowsIn(name, text string) []string {
 func TestActionlintMatrix(t *testing.T) {
 	t.Parallel()
 	l := newLinted(t)
-	page := pageBlocks(t, "docs/how-to/ci-github.md", "yaml", 2)[0]
+	page := pageFile(t, "docs/how-to/ci-github.md", ".github/workflows/images.yaml")
 	const dynamic, name = "${{ fromJSON(needs.check.outputs.matrix) }}\n", "name: ${{ matrix.name }}"
 	for _, flags := range []string{"", "--shards 3"} {
 		matrix := l.run("tailor matrix --format github " + flags)

@@ -121,7 +121,7 @@ func TestSigningRecipe(t *testing.T) {
 	const image = "artifacts/" + slug + ".signed.vhdx"
 	b.edit("gateway/image.yaml", "[tools-dir]",
 		"[output-artifacts]\n  output: { artifacts: { items: [ukis], path: 'sign/${slug}' } }")
-	b.put("Makefile", b.read("Makefile")+pageBlocks(t, buildStep, "make", 1)[0])
+	b.put("Makefile", pageFile(t, "docs/recipes/signed-boot.md", "Makefile")+"gateway/agent: agent.c\n\tcp $< $@\n")
 	b.put("sign", "#!/bin/sh\necho signed >>$1/uki\n")
 	b.setenv("HOOK", `[ $1 = inject-files ] || { d=${config%/*}/$(grep -o 'sign/[a-z0-9_]*' $config)
 		mkdir -p $d; : >$d/uki; echo 'source: uki' >$d/inject-files.yaml; }`)

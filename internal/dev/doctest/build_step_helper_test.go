@@ -15,6 +15,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"go.yaml.in/yaml/v3"
 
+	"tailor/internal/dev/docpage"
 	"tailor/internal/dev/long"
 )
 
@@ -51,6 +52,16 @@ func pageBlocks(t *testing.T, page, language string, n int) []string {
 		t.Fatalf("%s has %d %s blocks, want %d", page, len(blocks), language, n)
 	}
 	return blocks
+}
+
+// pageFile returns the text of a file that a page shows.
+func pageFile(t *testing.T, page, name string) string {
+	t.Helper()
+	text, ok := docpage.Files(docpage.Parse(readPage(t, page)))[name]
+	if !ok {
+		t.Fatalf("%s does not show %s", page, name)
+	}
+	return text
 }
 
 // tools are stand-ins for programs that need more than a test has. An image is a copy of its config; one whose name

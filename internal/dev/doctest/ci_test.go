@@ -108,7 +108,7 @@ func TestPipelineGitHub(t *testing.T) {
 			Steps   []ciStep          `yaml:"steps"`
 		} `yaml:"jobs"`
 	}
-	parseYAML(t, pageBlocks(t, "docs/how-to/ci-github.md", "yaml", 2)[0], &workflow)
+	parseYAML(t, pageFile(t, "docs/how-to/ci-github.md", ".github/workflows/images.yaml"), &workflow)
 	check, image := workflow.Jobs["check"], workflow.Jobs["image"]
 	if check.Outputs["matrix"] != "${{ steps.cells.outputs.matrix }}" || check.Steps[len(check.Steps)-1].ID != "cells" ||
 		readAction(t).Outputs["matrix"].Value != "${{ steps.run.outputs.matrix }}" {

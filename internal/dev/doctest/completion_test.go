@@ -88,7 +88,7 @@ var completions = []keys{
 // left is the key that moves the cursor to the left.
 const left = "\x02"
 
-// installed is a shell with completion, installed in one of the ways that docs/how-to/shell-completion.md names.
+// installed is a shell with completion, installed in one of the ways that docs/how-to/editor-and-shell.md names.
 type installed struct {
 	name, shell string
 	script      string // what the shell reads first; $0 in it is how completion is installed
@@ -179,7 +179,7 @@ var listed = regexp.MustCompile(`(?s)edition=pro, arch=amd64.*edition=pro, arch=
 // TestCompletionPage presses the keys that the page about completion shows, in the example workspace.
 func TestCompletionPage(t *testing.T) {
 	t.Parallel()
-	page, err := os.ReadFile(root + "docs/how-to/shell-completion.md")
+	page, err := os.ReadFile(root + "docs/how-to/editor-and-shell.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -45,7 +45,7 @@ var cures = map[string][]cure{
 		execute(quote(2).fill("NAME", "solo")),
 	},
 	"T0215": {execute(quote(1).fill("NAME", "solo"))},
-	"T0218": {atSpan(word(2)), atSpan(word(6)), replace(`"disks[**].id"`, word(12).in("'disks%s.id'"))},
+	"T0218": {atSpan(word(2)), atSpan(word(6)), replace(`"os.users[**].name"`, word(12).in("'os.users%s.name'"))},
 	"T0219": {replace("${edition}", quote(1).in("${edition}-%s"))},
 	"T0221": {replace("confg", quote(1))}, // The span is the whole reference.
 	"T0231": {appendTo("tailor.yaml", setting(quote(2), quote(1).in("[%s]")))},
@@ -73,14 +73,14 @@ var cures = map[string][]cure{
 	"T0401": {replace("hostname: gateway-pro", quote(1))},
 	"T0402": {removeLine(quote(1))},
 	"T0404": {steps(
-		replace("config:\n  hostname: { $select: { pro: a } }\n", own("")),
-		create("new.yaml", "config: { hostname: a }"),
+		replace("config:\n  os:\n    hostname: { $select: { pro: gateway-pro } }\n", own("")),
+		create("new.yaml", "config: { os: { hostname: gateway-pro } }"),
 		move(own("new.yaml"), quote(1)),
 	)},
 	"T0405": {replace("$replace", quote(1))},
 	"T0406": {replace("$append: vim", quote(1))},
 	"T0407": {
-		replace("packages: [vim, $unset]", quote(1).fill("KEY", "packages")),
+		replace("install: [vim, $unset]", quote(1).fill("KEY", "install")),
 		replace("[vim, $unset]", quote(2).in("{ %s: [vim] }")),
 	},
 	"T0408": {
@@ -89,7 +89,7 @@ var cures = map[string][]cure{
 		steps(replace("params", quote(3)), create("common.yaml", "- format: raw")),
 	},
 	"T0413": {atSpan(inNote)},
-	"T0414": {appendTo("by-channel/beta.yaml", quote(1).in("config: { log: { %s: 4 } }"))},
+	"T0414": {appendTo("by-channel/beta.yaml", quote(1).in("config: { os: { hostname: { %s: beta } } }"))},
 	"T0416": {replaceIn("image.yaml", "storage:", quote(1).in("spare: { %s: layouts/double.yaml }, storage:"))},
 	"T0417": {replace("[vim]", quote(1).in("{ %s: [vim] }"))},
 	"T0418": {
@@ -105,18 +105,18 @@ var cures = map[string][]cure{
 	"T0422": {replace("- frr\n        - $append: [htop]", quote(1).fill("old", "vim").fill("new", "frr, htop"))},
 	"T0433": {atSpan(quote(1))},
 	"T0442": {replace("[frr]", quote(2).in("{ %s: [frr] }"))},
-	"T0450": {replaceIn("image.yaml", "{ id: a }]", quote(1).in("{ %s: b }]"))},
-	"T0452": {replace("$merge: { index: 1, items: [{ size: 4G }] }", quote(1).in("%s: [{ size: 4G }]"))},
-	"T0454": {replace("[{ $match: { id: a } }]", quote(1).in("{ %s: [{ $match: { id: a } }] }"))},
+	"T0450": {replaceIn("image.yaml", "name: setup, content: uname", quote(1).in("%s: other, content: uname"))},
+	"T0452": {replace("$merge: { index: 1, items: [{ maxSize: 4G }] }", quote(1).in("%s: [{ maxSize: 4G }]"))},
+	"T0454": {replace("[{ $match: { name: debug } }]", quote(1).in("{ %s: [{ $match: { name: debug } }] }"))},
 	"T0455": {
-		replace("size:", quote(1).in("%s: a, size:")),
-		replace("[{ size: 4G }]", quote(2).in("{ %s: [{ size: 4G }] }")),
+		replace("uid:", quote(1).in("%s: admin, uid:")),
+		replace("[{ uid: 1000 }]", quote(2).in("{ %s: [{ uid: 1000 }] }")),
 	},
 	"T0460": {steps(
 		replace("{ $default: { $use: ssh.yaml } }", own("{ $use: ssh.yaml }")),
 		replaceIn("ssh.yaml", "[sshd]", quote(1).in("{ %s: [sshd] }")),
 	)},
-	"T0461": {replace("$use: packages.yaml", quote(1).in("packages: { %s: packages.yaml }"))},
+	"T0461": {replace("$use: packages.yaml", quote(1).in("install: { %s: packages.yaml }"))},
 	"T0470": {replace("config: { os: { user: $unset } }", setting(quote(1), own("$unset")))}, // The span is the value.
 	"T0471": {replace("additionalFiles: [{ destination: /etc/motd, content: { $set: pro } }]",
 		quote(1).fill("...", "{ destination: /etc/motd, content: { $set: pro } }"))},
@@ -171,7 +171,10 @@ var cures = map[string][]cure{
 	},
 
 	// Assets, output directories and builds.
-	"T0801": {steps(appendTo("tailor.yaml", setting(quote(1), own(".."))), appendTo("tailor.yaml", inNote))},
+	"T0801": {steps(
+		appendTo("images/tailor.yaml", setting(quote(1), own(".."))),
+		appendTo("images/tailor.yaml", inNote),
+	)},
 	"T0802": {appendTo("image.yaml", quote(1).in("%s [maps.db]"))},
 	"T0807": {addFlag(quote(1).in("%s other")), addFlag(quote(2))},
 	"T0808": {

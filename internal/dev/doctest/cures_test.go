@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"tailor/internal/dev/docpage"
 	"tailor/internal/dev/long"
 )
 
@@ -66,10 +67,10 @@ func curesFor(t *testing.T, name, help string) []cure {
 	return cures[name]
 }
 
-// errorExample is a console block of docs/errors.md, with the txtar block before it.
+// errorExample is a console block of docs/errors.md, with the files that are shown before it.
 type errorExample struct {
 	code    string
-	archive string
+	files   map[string]string
 	setup   string // all that runs before the last command
 	command string // the last command, without its error format and its pipe
 }
@@ -86,14 +87,17 @@ func errorExamples(t *testing.T) map[string]errorExample {
 	sections := codeSection.Split(page, -1)[1:]
 	examples := map[string]errorExample{}
 	for i, heading := range codeSection.FindAllStringSubmatch(page, -1) {
-		code, files, count := heading[1], "", 0
-		for _, block := range fence.FindAllStringSubmatch(sections[i], -1) {
-			if block[1] == "txtar" {
-				files = block[3]
+		code, count, start := heading[1], 0, 0
+		steps := docpage.Parse(sections[i])
+		for j, step := range steps {
+			if step.Kind == docpage.StartEmpty {
+				start = j
+			}
+			if step.Kind != docpage.Console {
 				continue
 			}
 			var commands []string
-			for line := range strings.SplitSeq(block[3], "\n") {
+			for line := range strings.SplitSeq(step.Text, "\n") {
 				if command, ok := strings.CutPrefix(line, "$ "); ok {
 					commands = append(commands, command)
 				}
@@ -107,6 +111,7 @@ func errorExamples(t *testing.T) map[string]errorExample {
 			if count > 1 {
 				name += "." + strconv.Itoa(count)
 			}
+			files := docpage.Files(steps[start:j])
 			examples[name] = errorExample{code, files, parts[1], formatting.ReplaceAllString(parts[2], "")}
 		}
 	}
@@ -148,8 +153,10 @@ type trial struct {
 // start runs the example in a new directory.
 func (e errorExample) start(t *testing.T) *trial {
 	t.Helper()
-	x := &trial{docRun: docRun{t: t}, errorExample: e}
-	x.files(e.archive)
+	x := &trial{docRun: docRun{t: t, dir: t.TempDir()}, errorExample: e}
+	for name, text := range e.files {
+		x.file(name, text)
+	}
 	if e.setup != "" {
 		x.shell(strings.ReplaceAll(e.setup, "\n", "; "))
 	}

@@ -7,22 +7,19 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-	"github.com/rogpeppe/go-internal/txtar"
+
+	"tailor/internal/dev/docpage"
 )
 
-// TestDocs runs the examples of README.md and of every page below docs. A `txtar` block makes a new
-// directory with its files; a `console` block runs the commands after `$ ` there, in a POSIX shell, and
-// what they print must be what the block shows. A block whose language is followed by `file=NAME` is that file,
-// as the reader is told to write it. A page that begins with one begins in an empty directory; a page's console
-// blocks before any other block run in a copy of the example workspace, and so do those behind the comment `example`.
-// A page with the comment `empty` begins in an empty directory too.
-// `go test ./internal/dev/doctest -update` rewrites what the blocks show.
+// TestDocs follows the examples of README.md and of every page below docs, which package docpage finds. It writes their
+// files and runs their commands in a POSIX shell, and the commands must print what the page shows. Commands that come
+// before any file or marker run in a copy of the example workspace.
+// `go test ./internal/dev/doctest -update` rewrites what the console blocks show.
 func TestDocs(t *testing.T) {
 	t.Parallel()
 	for _, page := range manual(t) {
@@ -72,41 +69,48 @@ func testPage(t *testing.T, page string) {
 type docRun struct {
 	t   *testing.T
 	dir string
+	// inspect, if not nil, is called after each console block with what it printed. At the end of an example, it is
+	// called with "" if a file came after the last console block.
+	inspect func(printed string)
 }
-
-// fence has a longer one for commands that print Markdown.
-var fence = regexp.MustCompile("(?ms)^```(txtar|console|\\w+ file=([^\n ]+))\n(.*?)```$|^````console\n(.*?)````$")
 
 // page returns the page with what its commands print.
 func (d *docRun) page(text string) string {
-	const example = "<!-- example -->\n"
-	if before, after, ok := strings.Cut(text, example); ok {
-		before = d.page(before)
-		d.dir = ""
-		return before + example + d.page(after)
-	}
-	if strings.Contains(text, "<!-- empty -->\n") {
-		d.files("")
-	}
-	return fence.ReplaceAllStringFunc(text, func(block string) string {
-		switch m := fence.FindStringSubmatch(block); m[1] {
-		case "":
-			return "````console\n" + d.console(m[4]) + "````"
-		case "console":
-			return "```console\n" + d.console(m[3]) + "```"
-		case "txtar":
-			d.files(m[3])
-		default:
-			d.file(m[2], m[3])
+	var out strings.Builder
+	done := 0
+	for _, example := range docpage.Examples(text) {
+		hasNewFile := false
+		for _, step := range example {
+			switch step.Kind {
+			case docpage.StartEmpty:
+				d.dir = d.t.TempDir()
+			case docpage.StartExample:
+				d.copyExample()
+			case docpage.File:
+				d.file(step.Name, step.Text)
+				hasNewFile = true
+			case docpage.Console:
+				printed := d.console(step.Text)
+				out.WriteString(text[done:step.Offset] + printed)
+				done, hasNewFile = step.Offset+len(step.Text), false
+				if d.inspect != nil {
+					d.inspect(printed)
+				}
+			case docpage.Tree, docpage.Snippet: // nothing to do
+			}
 		}
-		return block
-	})
+		if hasNewFile && d.inspect != nil {
+			d.inspect("")
+		}
+	}
+	return out.String() + text[done:]
 }
 
-func (d *docRun) files(text string) {
+// copyExample changes into a new copy of the example workspace.
+func (d *docRun) copyExample() {
 	d.t.Helper()
 	d.dir = d.t.TempDir()
-	if err := txtar.Write(txtar.Parse([]byte(text)), d.dir); err != nil {
+	if err := os.CopyFS(d.dir, os.DirFS(root+"testdata/examples/appliance")); err != nil {
 		d.t.Fatal(err)
 	}
 }
@@ -131,10 +135,7 @@ func (d *docRun) file(name, text string) {
 func (d *docRun) console(block string) string {
 	d.t.Helper()
 	if d.dir == "" {
-		d.dir = d.t.TempDir()
-		if err := os.CopyFS(d.dir, os.DirFS(root+"testdata/examples/appliance")); err != nil {
-			d.t.Fatal(err)
-		}
+		d.copyExample()
 	}
 	var out bytes.Buffer
 	for line := range strings.Lines(block) {

@@ -9,13 +9,11 @@ import (
 	"strings"
 	"testing"
 	"unicode"
+
+	"tailor/internal/dev/docpage"
 )
 
 var (
-	// quoted is what is no text: blocks and spans of code.
-	quoted = regexp.MustCompile("(?ms)^```.*?\n```$|`[^`\n]+`")
-	// link is a link of Markdown, up to the end of its target.
-	link = regexp.MustCompile(`\]\(([^)\s]+)\)`)
 	// block is a block of code, which may have lines that begin like headings.
 	block   = regexp.MustCompile("(?ms)^```.*?\n```$")
 	heading = regexp.MustCompile(`(?m)^#+ (.+)$`)
@@ -30,7 +28,7 @@ func TestLinks(t *testing.T) {
 	pages := append(manual(t), "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md")
 	indexed := map[string]bool{"README.md": true, "CHANGELOG.md": true, "docs/README.md": true}
 	for _, page := range pages {
-		for _, to := range links(readPage(t, page)) {
+		for _, to := range docpage.Links(readPage(t, page)) {
 			name, anchor, _ := strings.Cut(to, "#")
 			name = path.Join(path.Dir(page), name)
 			if strings.HasPrefix(to, "#") {
@@ -60,17 +58,6 @@ func readPage(t *testing.T, name string) string {
 		t.Fatal(err)
 	}
 	return string(text)
-}
-
-// links returns the targets of a page's links that are no addresses.
-func links(page string) []string {
-	var out []string
-	for _, m := range link.FindAllStringSubmatch(quoted.ReplaceAllString(page, ""), -1) {
-		if !strings.Contains(m[1], "://") {
-			out = append(out, m[1])
-		}
-	}
-	return out
 }
 
 // anchors returns the names under which GitHub links the headings of a page.
@@ -106,7 +93,7 @@ func TestLinkWords(t *testing.T) {
 	t.Parallel()
 	const page = "# One `two`: three-four\n\n[a](b.md#c) `[x](y)` [`d`](#e), ![f](g.png)\n\n" +
 		"```sh\n# [h](i)\n```\n\n[j](https://example.org/k)\n\n## [Five](l.md), six\n## Same\n## Same\n"
-	if got, want := links(page), []string{"b.md#c", "#e", "g.png", "l.md"}; !slices.Equal(got, want) {
+	if got, want := docpage.Links(page), []string{"b.md#c", "#e", "g.png", "l.md"}; !slices.Equal(got, want) {
 		t.Errorf("links: %q, want %q", got, want)
 	}
 	if got, want := anchors(page), []string{"one-two-three-four", "five-six", "same", "same-1"}; !slices.Equal(got, want) {

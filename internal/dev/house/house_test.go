@@ -112,6 +112,7 @@ var layers = []layer{
 	{".", []string{"internal/cli"}, "a stub"},
 	{"internal/dev/house", nil, "tests only"},
 	{"internal/dev/long", nil, "tests only"},
+	{"internal/dev/docpage", nil, "tests only"},
 	{"internal/dev/terminal", nil, "tests only"},
 	{"internal/dev/e2e", nil, "tests only"},
 	{"internal/dev/bench/floor", nil, "what rendering is measured against"},

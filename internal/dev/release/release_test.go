@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -17,6 +18,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"go.yaml.in/yaml/v3"
 
+	"tailor/internal/dev/docpage"
 	"tailor/internal/dev/long"
 	"tailor/internal/shell"
 )
@@ -287,6 +289,33 @@ func TestArchiveHasManual(t *testing.T) {
 	for _, name := range names {
 		if !slices.ContainsFunc(files, func(c content) bool { ok, _ := filepath.Match(c.Src, name); return ok }) {
 			t.Errorf("the archive lacks %s", name)
+		}
+	}
+}
+
+// TestArchiveLinks checks that the links of the pages also work in the archive, which has only some files.
+func TestArchiveLinks(t *testing.T) {
+	t.Parallel()
+	packed := map[string]bool{} // the files of the archive, and their directories
+	for _, c := range readConfig(t).Archives[0].Files {
+		names, err := doublestar.Glob(os.DirFS(root), c.Src, doublestar.WithFilesOnly())
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, name := range names {
+			for ; c.Dst == "" && name != "."; name = path.Dir(name) {
+				packed[name] = true
+			}
+		}
+	}
+	for page := range packed {
+		if path.Ext(page) != ".md" {
+			continue
+		}
+		for _, to := range docpage.Links(string(read(t, filepath.Join(root, page)))) {
+			if name, _, _ := strings.Cut(to, "#"); name != "" && !packed[path.Join(path.Dir(page), name)] {
+				t.Errorf("%s links to %s, which is not in the archive", page, to)
+			}
 		}
 	}
 }

@@ -80,7 +80,7 @@ func TestTools(t *testing.T) {
 	t.Parallel()
 	install := regexp.MustCompile(`go install \S+@\S+`)
 	tools := install.FindAllString(step(t, "Tools"), -1)
-	page := install.FindAllString(string(read(t, root+"/docs/how-to/release.md")), -1)
+	page := install.FindAllString(string(read(t, root+"/docs/internals/release.md")), -1)
 	if len(tools) != 2 || !slices.Equal(tools, page) {
 		t.Errorf("the workflow installs %q, the page %q", tools, page)
 	}
