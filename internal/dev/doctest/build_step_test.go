@@ -153,7 +153,7 @@ func TestBuildStepLoops(t *testing.T) {
 	b := newBuild(t)
 	build := pageBlocks(t, buildStep, "sh", 3)[2]
 	var steps []ciStep
-	parseYAML(t, pageBlocks(t, "docs/how-to/check-with-image-customizer.md", "yaml", 3)[2], &steps)
+	parseYAML(t, pageBlocks(t, "docs/how-to/check-with-image-customizer.md", "yaml", 4)[2], &steps)
 	check, amd64 := steps[0].Run, b.slugs("-s arch=amd64")
 	b.expect(build, 0, amd64)
 	b.images(b)

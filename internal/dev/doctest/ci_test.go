@@ -2,6 +2,7 @@ package doctest_test
 
 import (
 	"encoding/json"
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -156,6 +157,36 @@ func TestPipelineGitHub(t *testing.T) {
 				t.Errorf("other images than expected (-want +got):\n%s", diff)
 			}
 		})
+	}
+}
+
+// TestPipelineGitHubPush runs the step that lists only what a push has changed: after an ordinary push, and after one
+// for which GitHub names no previous commit.
+func TestPipelineGitHubPush(t *testing.T) {
+	t.Parallel()
+	var steps []ciStep
+	parseYAML(t, pageBlocks(t, "docs/how-to/ci-github.md", "yaml", 3)[1], &steps)
+	b := newBuild(t, "bash", "git")
+	b.pullRequest("")
+	b.setenv("GITHUB_OUTPUT", b.path("../output"))
+	b.setenv("GITHUB_RUN_NUMBER", "42")
+	for before, selection := range map[string]string{
+		strings.TrimSpace(b.run("git rev-parse HEAD^")): "edition=pro",
+		strings.Repeat("0", 40):                         "arch=amd64,arm64",
+	} {
+		b.put("../output", "")
+		b.with(map[string]string{"BEFORE": before}).bash(steps[0].Run)
+		var listed []string
+		for _, entry := range include(t, b.read("../output")) {
+			listed = append(listed, fmt.Sprint(entry["args"]))
+		}
+		var want []string
+		for _, slug := range b.slugs("-s", selection) {
+			want = append(want, "--set version=1.0.42 --cell "+slug)
+		}
+		if diff := cmp.Diff(sorted(want), sorted(listed)); diff != "" {
+			t.Errorf("after %s (-want +got):\n%s", before, diff)
+		}
 	}
 }
 

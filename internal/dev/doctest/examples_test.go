@@ -118,3 +118,40 @@ func TestMergeOrderPicture(t *testing.T) {
 		t.Errorf("the picture has %q, and the page %q", drawn, printed)
 	}
 }
+
+// TestSecretRecipe writes the secret as the CI step of the recipe does, and runs the script of the dev image on the
+// rendered files, with a stand-in for usermod.
+func TestSecretRecipe(t *testing.T) {
+	t.Parallel()
+	b := newBuild(t, "bash")
+	b.dir = b.path("../recipe")
+	var steps []ciStep
+	for _, step := range docpage.Parse(readPage(t, "docs/recipes/users-and-secrets.md")) {
+		if step.Kind == docpage.File {
+			b.put(step.Name, step.Text)
+		}
+		if step.Kind == docpage.Snippet && step.Language == "yaml" { // the variation comes after the CI step
+			parseYAML(t, step.Text, &steps)
+			break
+		}
+	}
+	var config struct {
+		Scripts struct {
+			PostCustomization []struct {
+				Content string `yaml:"content"`
+			} `yaml:"postCustomization"`
+		} `yaml:"scripts"`
+	}
+	parseYAML(t, b.run("tailor render --stdout -s stage=dev"), &config)
+	script := strings.ReplaceAll(config.Scripts.PostCustomization[0].Content, "/_imageconfigs", "out")
+	b.put("../bin/usermod", "#!/bin/sh\necho \"$@\"\n")
+	const hash = "$6$salt$hash"
+	b.with(map[string]string{"OPS_HASH": hash}).bash(steps[0].Run + " && tailor render -q")
+	if got := b.run(script); got != "--password "+hash+" ops\n" {
+		t.Errorf("usermod gets %q", got)
+	}
+	b.with(map[string]string{"OPS_HASH": ""}).bash(steps[0].Run + " && tailor render -q")
+	if printed, ok := b.try("sh", "-c", script); ok {
+		t.Errorf("the script accepts an empty secret: %s", printed)
+	}
+}
