@@ -18,8 +18,8 @@ import (
 // and refuses empty ones.
 const standIn = "{}\n"
 
-// addStandIns creates the generated files and directories that are missing in a temporary copy of a bundle, so that a
-// checker can go on to the rest of each config.
+// addStandIns creates the generated files and the images of parents that are missing in a temporary copy of a bundle,
+// so that a checker can go on to the rest of each config.
 func addStandIns(dir string, configs []bundle.Config) error {
 	root, err := os.OpenRoot(dir)
 	if err != nil {
@@ -28,8 +28,8 @@ func addStandIns(dir string, configs []bundle.Config) error {
 	defer root.Close()
 	all := map[string]bool{}
 	for i := range configs {
-		if len(configs[i].Cell.Image.Generated) > 0 {
-			noteGenerated(all, &configs[i])
+		if len(configs[i].Cell.Image.Generated) > 0 || len(configs[i].Parents) > 0 {
+			noteMadeLater(all, &configs[i])
 		}
 	}
 	for name, isDir := range all {
@@ -47,14 +47,17 @@ func addStandIns(dir string, configs []bundle.Config) error {
 	return nil
 }
 
-// noteGenerated adds the generated paths that a config and its base configs name, and whether each is a directory.
-func noteGenerated(all map[string]bool, c *bundle.Config) {
+// noteMadeLater adds the generated paths and the images of parents that a config and its base configs name, and whether
+// each is a directory.
+func noteMadeLater(all map[string]bool, c *bundle.Config) {
 	for _, file := range append(slices.Clip(c.BaseConfigs()), bundle.BaseConfig{Path: c.Path, Root: c.Config}) {
 		isDir := map[*yamltree.Node]bool{}
 		ic.HostDirs.Each(file.Root, func(_ yamltree.Path, n *yamltree.Node) { isDir[n] = true })
 		ic.EachPath(file.Root, func(n, _ *yamltree.Node, use ic.Use) {
 			name := path.Join(path.Dir(file.Path), n.Value)
-			if (use.IsRead() || use == ic.InputImage) && !path.IsAbs(n.Value) && isGenerated(c, name) {
+			isInput := (use.IsRead() || use == ic.InputImage) && !path.IsAbs(n.Value)
+			namesParent := slices.ContainsFunc(c.Parents, func(p bundle.Parent) bool { return p.At.Span == n.Span })
+			if isInput && (isGenerated(c, name) || namesParent) {
 				all[name] = isDir[n]
 			}
 		})
