@@ -85,5 +85,9 @@ func (r *run) keepArch() {
 			"build them on an "+otherArch+" machine, or add "+selectThem+" if Image Customizer runs under emulation"))
 		return
 	}
-	r.Notify("skipping " + diag.Count(len(others), otherArch+" cell") + "; select them with " + selectThem)
+	them := "them"
+	if len(others) == 1 {
+		them = "it"
+	}
+	r.Notify("skipping " + diag.Count(len(others), otherArch+" cell") + "; select " + them + " with " + selectThem)
 }

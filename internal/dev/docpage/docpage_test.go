@@ -49,7 +49,10 @@ $ tailor diff
 			{Kind: docpage.File, Name: "a/image.yaml", Language: "yaml", Text: "name: a\n\n<!-- empty -->\n"},
 			{Kind: docpage.Snippet, Language: "yaml"},
 		},
-		{{Kind: docpage.StartExample}, {Kind: docpage.Console, Language: "console", Text: "$ tailor diff\n```diff\n```\n"}},
+		{
+			{Kind: docpage.StartExample},
+			{Kind: docpage.Console, Language: "console", Text: "$ tailor diff\n```diff\n```\n"},
+		},
 		{{Kind: docpage.StartEmpty}, {Kind: docpage.Tree, Language: "text", Text: ".\n"}},
 	}
 	if diff := cmp.Diff(want, docpage.Examples(page), cmpopts.IgnoreFields(docpage.Step{}, "Offset")); diff != "" {

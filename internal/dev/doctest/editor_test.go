@@ -19,9 +19,9 @@ import (
 	"tailor/internal/dev/long"
 )
 
-// TestEditor follows docs/how-to/editor-and-shell.md with the real YAML language server: in a new workspace right after `init`,
-// and in the example with and without the schema of the pinned Image Customizer. TAILOR_YAML_SERVER must
-// hold the path of the server.
+// TestEditor follows docs/how-to/editor-and-shell.md with the real YAML language server: in a new workspace right after
+// `init`, and in the example with and without the schema of the pinned Image Customizer. TAILOR_YAML_SERVER must hold
+// the path of the server.
 func TestEditor(t *testing.T) {
 	long.Test(t)
 	t.Parallel()

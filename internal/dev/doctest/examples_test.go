@@ -66,8 +66,8 @@ func TestExamplesHaveNames(t *testing.T) {
 	t.Parallel()
 	for _, page := range manual(t) {
 		for _, step := range docpage.Parse(readPage(t, page)) {
-			isConfig := step.Language == "txtar" || strings.HasPrefix(step.Language, "yaml") && configKey.MatchString(step.Text)
-			if step.Kind == docpage.Snippet && isConfig {
+			isConfig := strings.HasPrefix(step.Language, "yaml") && configKey.MatchString(step.Text)
+			if step.Kind == docpage.Snippet && (isConfig || step.Language == "txtar") {
 				t.Errorf("%s shows this without a caption:\n%s", page, step.Text)
 			}
 		}

@@ -13,8 +13,8 @@ import (
 // session is the block of a page that shows `tailor render --watch` and what it says to the commands behind it.
 var session = regexp.MustCompile("(?ms)^```text\n(\\$ tailor render --watch\n.*?)```$")
 
-// TestWatchPage plays the session of docs/how-to/editor-and-shell.md: after each command the program must have printed what the
-// page shows up to there, and nothing else.
+// TestWatchPage plays the session of docs/how-to/editor-and-shell.md: after each command the program must have printed
+// what the page shows up to there, and nothing else.
 func TestWatchPage(t *testing.T) {
 	t.Parallel()
 	page, err := os.ReadFile(root + "docs/how-to/editor-and-shell.md")
