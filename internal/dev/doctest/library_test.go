@@ -18,10 +18,8 @@ func TestLibraryPage(t *testing.T) {
 	if len(programs) < 3 {
 		t.Fatalf("the page has %d programs", len(programs))
 	}
-	module := docRun{t: t, dir: t.TempDir()}
-	if err := os.CopyFS(module.dir, os.DirFS(root+"testdata/examples/appliance")); err != nil {
-		t.Fatal(err)
-	}
+	module := docRun{t: t}
+	module.copyExample()
 	// With the requirements of tailor, no `go mod tidy` and so no network is needed.
 	module.file("go.mod", strings.Replace(readPage(t, "go.mod"), "module tailor", "module example.org/other", 1))
 	module.file("go.sum", readPage(t, "go.sum"))
