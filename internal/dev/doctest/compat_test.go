@@ -21,7 +21,7 @@ import (
 // The tests of this file hold the promises of docs/compatibility.md. They only read testdata/compat, also with -update.
 
 // releases are the archives there, the latest last.
-var releases = []string{"edc4a4f", "da2dd33", "6cd41a3", "c01ae38"}
+var releases = []string{"edc4a4f", "da2dd33", "6cd41a3", "c01ae38", "81deb9f1"}
 
 // contradicted are the JSON fields that a later release changed. Each has an upgrade note.
 var contradicted = map[string][]string{
@@ -163,8 +163,28 @@ func TestCompatBuilds(t *testing.T) {
 		const build = "tailor build hub_home_amd64_cosi --ic 'sh ic'"
 		r.run(0, "cd ../built && export TZ=UTC0 && touch -t 202601010000 base/* artifacts/*.cosi && cp -Rp . ../changed")
 		r.run(0, "cd ../built && tailor render && make -f images.mk && test ! -e log")
-		r.run(0, "cd ../built && "+build+" && "+build+" && test $(wc -l <log) = 1")
+		r.run(0, "cd ../built && "+build+" && rm -f log && "+build+" && test ! -e log")
 		r.run(0, "cd ../changed && echo newer >base/amd64.vhdx && "+build+" && grep newer artifacts/*.cosi")
+	})
+}
+
+// TestCompatArtifacts has the images of `tailor build`, made from each kind of input that a record has. They are
+// current, and a change to any of those inputs is noticed.
+func TestCompatArtifacts(t *testing.T) {
+	t.Parallel()
+	eachRelease(t, func(r release) {
+		if r.isBefore("81deb9f1") {
+			return
+		}
+		const build = "TAILOR_IC_ARCH=amd64 tailor build --ic 'sh ic' -- --rpm-source rpms --tools-dir tools " +
+			"--disable-telemetry"
+		r.run(0, "cd ../chain && chmod 644 */dist/* out/*/dist/* rpms/* tools/* artifacts/*.raw && "+
+			"TZ=UTC0 touch -t 202601010000 base.raw rpms/* tools/* artifacts/*.raw")
+		for _, name := range []string{"base.raw", "core/dist/agent", "rpms/a.rpm", "tools/tdnf"} {
+			r.run(0, "rm -rf ../changed && cp -Rp ../chain ../changed && cd ../changed && echo new >"+name+" && "+build+
+				" && grep core log")
+		}
+		r.run(0, "cd ../chain && "+build+" && test ! -e log")
 	})
 }
 
