@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"os"
+	"strings"
 
 	"tailor/render"
 	"tailor/render/engine"
@@ -40,5 +41,21 @@ func (s *run) cutExtraArgs() (extra []render.Arg) {
 	if at := s.line.argsBeforeDashes; at >= 0 {
 		s.posArgs, extra = s.posArgs[:at], s.posArgs[at:]
 	}
+	for _, arg := range extra {
+		s.refuseOwnFlag(arg)
+	}
 	return extra
+}
+
+// refuseOwnFlag reports arg, an argument after `--`, if it is a flag of the command. Image Customizer has none of
+// those, so every build would fail, and `--dry-run` would start a real one.
+func (s *run) refuseOwnFlag(arg render.Arg) {
+	name, _, _ := strings.Cut(arg.Value, "=")
+	if strings.TrimRight(name, "0123456789") == "-j" {
+		name = "-j"
+	}
+	if s.cmd.findFlag(name) != nil {
+		s.usageError(arg.Span, "`"+name+"` is a flag of tailor, but what follows `--` is passed to Image Customizer",
+			"write it before `--`; if it is meant for a wrapper, add it to the command of `--ic`")
+	}
 }

@@ -1,9 +1,10 @@
-// Package dirlock has an advisory lock on a directory that leaves no file behind.
+// Package dirlock has advisory locks on directories and existing files, which leave no file behind.
 package dirlock
 
 import (
 	"context"
 	"os"
+	"syscall"
 	"time"
 
 	"github.com/gofrs/flock"
@@ -20,4 +21,39 @@ func Try(ctx context.Context, dir string, timeout time.Duration) (unlock func())
 	l := flock.New(dir, flock.SetFlag(os.O_RDONLY))
 	_, _ = l.TryLockContext(ctx, RetryDelay)
 	return func() { _ = l.Close() }
+}
+
+// Share takes a shared lock on each of the files and directories names, to mark them as being read until release is
+// called. It does not wait, and skips what it cannot lock.
+func Share(names ...string) (release func()) {
+	locks := make([]*flock.Flock, len(names))
+	for i, name := range names {
+		locks[i] = flock.New(name, flock.SetFlag(os.O_RDONLY))
+		_, _ = locks[i].TryRLock()
+	}
+	return func() {
+		for _, l := range locks {
+			_ = l.Close()
+		}
+	}
+}
+
+// IsHeld reports whether somebody has a lock on a file or directory, such as that of [Share].
+func IsHeld(name string) bool {
+	l := flock.New(name, flock.SetFlag(os.O_RDONLY|syscall.O_NONBLOCK)) // a pipe must not block it
+	ok, err := l.TryLock()
+	_ = l.Close()
+	return !ok && err == nil
+}
+
+// Await returns when nobody has a lock on a file or directory any more, or with the error of ctx.
+func Await(ctx context.Context, name string) error {
+	for IsHeld(name) {
+		select {
+		case <-ctx.Done():
+			return ctx.Err()
+		case <-time.After(RetryDelay):
+		}
+	}
+	return nil
 }

@@ -36,9 +36,15 @@ func (p problem) message() string {
 	return "`" + p.shown + "` is not copied: " + p.reason
 }
 
-// notInDigestMessage returns the message that the path shown does not affect the digest.
-func notInDigestMessage(shown, why string) string {
-	return "changes to `" + shown + "` will not trigger a rebuild, because " + why
+// isOutside reports whether the file of p is outside the bundle. A build then compares it itself; see [Untracked].
+func (p problem) isOutside() bool { return p.code == render.CodeAssetOutside || path.IsAbs(p.shown) }
+
+// notInDigestMessage returns the message that the file of p does not affect the digest.
+func (p problem) notInDigestMessage() string {
+	if p.isOutside() {
+		return "`tailor affected` and `--changed-since` will miss changes to `" + p.shown + "`, because " + p.reason
+	}
+	return "changes to `" + p.shown + "` will not trigger a rebuild, because " + p.reason
 }
 
 // noteSkipped records a problem with a file that is neither copied nor included in the digest.
@@ -89,8 +95,9 @@ func (f *finder) diagnose(got *searchResult, m mention) []diag.Diagnostic {
 		case p.included && !f.warnsOfBadCopy(p.code):
 		case p.included || f.copiesAssets() && got.kind.isCopied() && p.code != render.CodeUncounted:
 			out = append(out, m.warning(p.code, p.message(), p.help))
+		case f.o.ForBuild && (path.IsAbs(p.shown) || p.isOutside() && !got.kind.isCopied()): // the build handles it
 		case got.kind.isDeclared():
-			out = append(out, m.warning(render.CodeUncounted, notInDigestMessage(p.shown, p.reason), p.help))
+			out = append(out, m.warning(render.CodeUncounted, p.notInDigestMessage(), p.help))
 		}
 	}
 	return out

@@ -11,6 +11,7 @@ import (
 
 	"tailor/internal/layout"
 	"tailor/internal/relpath"
+	"tailor/internal/source"
 	"tailor/render"
 )
 
@@ -25,9 +26,14 @@ type Untracked struct {
 	Optional bool
 	// Glob, if set, selects names in the directory Path. It needs no quoting in a shell.
 	Glob string
+	// Required is true if Image Customizer fails without it.
+	Required bool
+	// NamedAt is the value that names it. It is zero if that is only a word of a script or another guess.
+	NamedAt source.Span
 }
 
-// Untracked returns the untracked files of the config, sorted by path. It is empty without [Options.ForBuild].
+// Untracked returns the untracked files of the config, sorted by path. A file is listed for each value that names
+// it. The result is empty without [Options.ForBuild].
 func (c *Config) Untracked() []Untracked {
 	if c.inputs == nil {
 		return nil
@@ -39,8 +45,11 @@ func (c *Config) Untracked() []Untracked {
 // those outside the bundle. See [Untracked]. name is the bundle path of r.
 func (s *search) noteUntracked(r request, name string) {
 	for _, p := range s.problems {
-		if r.kind.isDeclared() && (p.code == render.CodeAssetOutside || path.IsAbs(p.shown)) {
-			s.untracked = append(s.untracked, Untracked{Path: relpath.Resolve(r.dir, p.shown)})
+		if r.kind.isDeclared() && p.isOutside() {
+			s.untracked = append(s.untracked, Untracked{
+				Path: relpath.Resolve(r.dir, p.shown), Required: r.kind == inFileField && path.IsAbs(p.shown),
+				NamedAt: s.namedAt.Span,
+			})
 		}
 	}
 	if !path.IsAbs(r.value) && !s.img.isWithin(name) {
@@ -54,6 +63,7 @@ func (s *search) noteGeneratedFiles(r request, name string) {
 	case s.generated && !r.isPattern():
 		isInside := func(glob string) bool { return strings.HasPrefix(glob, layout.EscapeGlob(name)+"/") }
 		s.addGenerated(name, "", slices.ContainsFunc(s.img.generated, isInside))
+		s.untracked[len(s.untracked)-1].Required = r.kind == inFileField
 		return
 	case s.generated && r.kind.isCopied():
 		s.noteGlob(r, path.Join(layout.EscapeGlob(r.dir), r.value))
@@ -65,7 +75,7 @@ func (s *search) noteGeneratedFiles(r request, name string) {
 		}
 	}
 	for _, a := range s.assets {
-		if a.Optional {
+		if a.Optional && layout.Overlaps(s.img.generated, a.Path) { // other images may have set Optional
 			s.addGenerated(a.Path, "", false)
 		}
 	}
@@ -85,9 +95,13 @@ func (r request) mayMatch(name, glob string) bool {
 
 // addGenerated records name as a generated [Untracked] path, with the given Glob and Optional.
 func (s *search) addGenerated(name, glob string, optional bool) {
-	s.untracked = append(s.untracked, Untracked{
+	u := Untracked{
 		Path: name, Generated: true, Copied: s.kind.isCopied() && fs.ValidPath(name), Optional: optional, Glob: glob,
-	})
+	}
+	if s.kind.isDeclared() {
+		u.NamedAt = s.namedAt.Span
+	}
+	s.untracked = append(s.untracked, u)
 }
 
 // noteGlob records the generated files that glob will match. If a shell cannot match them, it records the whole base

@@ -120,6 +120,7 @@ func (in *Inspection) Changes(ctx context.Context) (*Changes, []diag.Diagnostic,
 		}
 	}
 	c.Files = append(c.Files, stale...)
+	c.clearOutdatedDigests()
 	c.summarize(ctx)
 	return c.Changes, c.faults, ctx.Err()
 }

@@ -79,14 +79,14 @@ func TestPrune(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	// A partial run prunes nothing and keeps the other entries.
+	// A partial run keeps the other configs with their assets, and removes only a copy that no config names any more.
 	w := withAssets(full(dir, file("a/one.yaml", "one: 1\n")), from)
 	w.Full = false
-	must(t, w)
+	must(t, w, "stale a/files/x")
 
 	w.Full = true
 	done, messages := apply(t, w)
-	want := []string{"stale b/c/three.yaml", "stale b/d/four.yaml", "stale a/files/x", "stale b/files/y"}
+	want := []string{"stale b/c/three.yaml", "stale b/d/four.yaml", "stale b/files/y"}
 	if diff := cmp.Diff(want, done); diff != "" {
 		t.Error(diff)
 	}

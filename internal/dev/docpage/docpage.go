@@ -8,6 +8,7 @@
 //   - A `text` block whose first line is "." is the directory tree of the example.
 //   - The comment <!-- empty --> starts a new example in an empty directory, and <!-- example --> starts one in a copy
 //     of the example workspace.
+//   - The comment <!-- provided: NAME... --> lists what the reader is assumed to have, such as a base image.
 package docpage
 
 import (
@@ -28,6 +29,7 @@ const (
 	Console                  // run the commands in Text
 	Tree                     // look at the directory tree in Text
 	Snippet                  // read any other code block
+	Provided                 // have the files, directories and programs whose names are in Text
 )
 
 // Step is a marker or a code block of a page.
@@ -41,6 +43,7 @@ type Step struct {
 
 var (
 	caption   = regexp.MustCompile("^\\*\\*`([^`]+)`\\*\\*( is an empty file\\.)?\n$")
+	provided  = regexp.MustCompile("^<!-- provided: (.+) -->\n$")
 	openFence = regexp.MustCompile("^(```+)(.*)\n$")
 )
 
@@ -72,6 +75,8 @@ func Parse(page string) []Step {
 			steps = append(steps, Step{Kind: StartEmpty})
 		case line == "<!-- example -->\n":
 			steps = append(steps, Step{Kind: StartExample})
+		case provided.MatchString(line):
+			steps = append(steps, Step{Kind: Provided, Text: provided.FindStringSubmatch(line)[1]})
 		}
 	}
 	return steps

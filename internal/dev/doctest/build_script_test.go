@@ -41,6 +41,48 @@ func TestShellsOfMake(t *testing.T) {
 	}
 }
 
+// TestLargeFilesAreReadOnce counts how often cksum reads a large base that two images share, and a large file in a
+// directory.
+func TestLargeFilesAreReadOnce(t *testing.T) {
+	t.Parallel()
+	b := newRules(t, "cksum")
+	cksum, _ := exec.LookPath("cksum")
+	b.put("../bin/cksum", "#!/bin/sh\nsum=$("+cksum+` "$@") && echo "$sum" | tee -a "$BUILD_STATE/sums"`+"\n")
+	b.run("cp agent.c gateway/agent; head -c 9000001 /dev/zero >base; head -c 9500002 /dev/zero >rpms/large.rpm")
+	b.setenv("HOOK", `echo >>"$image"`) // so that no image has the size of the base
+	reads := func(command string, base, rpm int) {
+		t.Helper()
+		b.put("../state/sums", "")
+		b.run(command + " -j2 -- --rpm-source rpms")
+		sums := b.read("../state/sums")
+		if strings.Count(sums, " 9000001") != base || strings.Count(sums, " 9500002") != rpm {
+			t.Errorf("%s must read the base %d times and the package %d times:\n%s", command, base, rpm, sums)
+		}
+	}
+	reads("tailor build", 1, 1)
+	reads("tailor build", 0, 0)
+	reads("touch base rpms/a.rpm; tailor build --dry-run", 1, 0)
+	reads("tailor build", 1, 0)
+	b.made()
+	b.expect("printf 1 | dd of=base conv=notrunc; tailor build -- --rpm-source rpms", 0, b.slugs())
+}
+
+// TestMakeWaitsAndIsWaitedFor runs a render and a second make while make builds an image.
+func TestMakeWaitsAndIsWaitedFor(t *testing.T) {
+	t.Parallel()
+	b := newRules(t, "timeout")
+	b.put("meet.sh", `until [ -e started ]; do sleep 0.01; done
+		make -f images.mk gateway_amd64_vhdx >second &
+		sed -i.old s/agent.}/other}/ gateway/image.yaml
+		tailor render -q gateway 2>render &
+		until grep -qs 'is waiting for another build' second && grep -qs 'waiting for the build' render; do sleep 0.01; done
+		touch go
+		wait`)
+	b.setenv("HOOK", "touch started; timeout 100 sh -c 'until [ -e go ]; do sleep 0.01; done'")
+	b.expect("timeout 100 sh meet.sh & make gateway_amd64_vhdx && wait $!", 0, []string{"gateway_amd64_vhdx"})
+	b.run("grep /other out/gateway/gateway_amd64_vhdx.yaml")
+}
+
 // lateWorkspace has one image with generated files, which its definition must be completed to name. The stand-in joins
 // all files below out/dist.
 const lateWorkspace = `

@@ -87,7 +87,11 @@ var rebuilds = []struct{ kind, change, want string }{
 	{"the base of a config", "echo 2 >h/own.vhdx", "h"},
 	{"a removed image", "rm artifacts/h_amd64_cosi.cosi", "h"},
 	{"a killed build", "rm artifacts/.done/h_amd64_cosi", "h"},
-	{"the arguments", `sed -i "s/' >/' -- --build-dir tmp >/" Makefile build.sh`, "g h"},
+	{"the same base", "cp base/arm new; mv new base/arm", ""},
+	{"an older file over an image", "touch -t 200101010000 old; mv old artifacts/h_amd64_cosi.cosi", "h"},
+	{"Image Customizer", "echo '# new' >>../bin/imagecustomizer", "g h"},
+	{"another build directory", `sed -i "s/' >/' -- --build-dir tmp >/" Makefile build.sh`, ""},
+	{"the arguments", `sed -i "s/tmp >/tmp --cosi-compression-level 5 >/" Makefile build.sh`, "g h"},
 }
 
 // TestRebuilds runs the recipes of docs/how-to/build-step.md, with a stand-in for Image Customizer.

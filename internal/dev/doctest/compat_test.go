@@ -152,8 +152,8 @@ func TestCompatRecord(t *testing.T) {
 	})
 }
 
-// TestCompatBuilds has images that a release built with make. Its makefile goes on working, and its records cause at
-// most one more build.
+// TestCompatBuilds has images that a release built with make. Its makefile goes on working, and its records are
+// accepted.
 func TestCompatBuilds(t *testing.T) {
 	t.Parallel()
 	eachRelease(t, func(r release) {
@@ -163,13 +163,13 @@ func TestCompatBuilds(t *testing.T) {
 		const build = "tailor build hub_home_amd64_cosi --ic 'sh ic'"
 		r.run(0, "cd ../built && export TZ=UTC0 && touch -t 202601010000 base/* artifacts/*.cosi && cp -Rp . ../changed")
 		r.run(0, "cd ../built && tailor render && make -f images.mk && test ! -e log")
-		r.run(0, "cd ../built && "+build+" && rm -f log && "+build+" && test ! -e log")
+		r.run(0, "cd ../built && "+build+" && touch base/* && "+build+" && test ! -e log")
 		r.run(0, "cd ../changed && echo newer >base/amd64.vhdx && "+build+" && grep newer artifacts/*.cosi")
 	})
 }
 
 // TestCompatArtifacts has the images of `tailor build`, made from each kind of input that a record has. They are
-// current, and a change to any of those inputs is noticed.
+// current, a change to any of those inputs is noticed, and after the first check times no longer count.
 func TestCompatArtifacts(t *testing.T) {
 	t.Parallel()
 	eachRelease(t, func(r release) {
@@ -184,7 +184,7 @@ func TestCompatArtifacts(t *testing.T) {
 			r.run(0, "rm -rf ../changed && cp -Rp ../chain ../changed && cd ../changed && echo new >"+name+" && "+build+
 				" && grep core log")
 		}
-		r.run(0, "cd ../chain && "+build+" && test ! -e log")
+		r.run(0, "cd ../chain && "+build+" && touch base.raw rpms/* tools/* && "+build+" && test ! -e log")
 	})
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"tailor/internal/dev/docpage"
+	"tailor/internal/ic"
 )
 
 // TestDocs follows the examples of README.md and of every page below docs, which package docpage finds. It writes their
@@ -69,6 +70,7 @@ func testPage(t *testing.T, page string) {
 type docRun struct {
 	t   *testing.T
 	dir string
+	bin string // has the programs that the page has provided, or is ""
 	// inspect, if not nil, is called after each console block with what it printed. At the end of an example, it is
 	// called with "" if a file came after the last console block.
 	inspect func(printed string)
@@ -89,6 +91,8 @@ func (d *docRun) page(text string) string {
 			case docpage.File:
 				d.file(step.Name, step.Text)
 				hasNewFile = true
+			case docpage.Provided:
+				d.provide(strings.Fields(step.Text))
 			case docpage.Console:
 				printed := d.console(step.Text)
 				out.WriteString(text[done:step.Offset] + printed)
@@ -131,6 +135,34 @@ func (d *docRun) file(name, text string) {
 	}
 }
 
+// provide makes a stand-in for each of names: Image Customizer itself, a directory if the name ends in a slash, and
+// otherwise an empty file.
+func (d *docRun) provide(names []string) {
+	d.t.Helper()
+	for _, name := range names {
+		switch {
+		case name == ic.Program:
+			d.bin = d.t.TempDir()
+			if err := os.WriteFile(filepath.Join(d.bin, name), []byte(standIn), 0o755); err != nil {
+				d.t.Fatal(err)
+			}
+		case strings.HasSuffix(name, "/"):
+			d.file(name+"file", "")
+		default:
+			d.file(name, "")
+		}
+	}
+}
+
+// standIn is an Image Customizer whose image is its base followed by its config.
+const standIn = `#!/bin/sh
+for word; do
+	case $flag in --config-file) config=$word ;; --image-file) base=$word ;; --output-image-file) image=$word ;; esac
+	flag=$word
+done
+cat $base $config >"$image"
+`
+
 // console runs the commands of a block and returns them with their output.
 func (d *docRun) console(block string) string {
 	d.t.Helper()
@@ -147,6 +179,9 @@ func (d *docRun) console(block string) string {
 		cmd := exec.Command("sh", "-c", command)
 		cmd.Dir = d.dir
 		cmd.Env = append(gitAlone(d.dir), "NO_COLOR=1", "TAILOR_IC_ARCH=amd64", "TAILOR_IC_CMD=") // on any machine
+		if d.bin != "" {
+			cmd.Env = append(cmd.Env, "PATH="+d.bin+string(filepath.ListSeparator)+os.Getenv("PATH"))
+		}
 		printed, err := cmd.CombinedOutput()
 		if exit := (*exec.ExitError)(nil); err != nil && !errors.As(err, &exit) {
 			d.t.Fatal(err)

@@ -1,16 +1,19 @@
 package build
 
 import (
-	"context"
 	"errors"
+	"io/fs"
+	"os"
 	"os/exec"
 	"regexp"
 	"strings"
 
+	"golang.org/x/sys/unix"
+
 	"tailor/internal/diag"
 	"tailor/internal/ic"
 	"tailor/internal/subprocess"
-	"tailor/render/internal/problem"
+	"tailor/render/internal/commands"
 )
 
 // codeFailed is the code for a build that failed or produced no image.
@@ -19,51 +22,70 @@ const codeFailed diag.Code = "T0710"
 // exitNotFound is the exit status of a shell that cannot find a program.
 const exitNotFound = 127
 
-// checkProgramExists reports a missing program before any build starts, and returns false in that case. It looks up
-// only the first word of the command, and only if that has no shell syntax. A program that is missing after `sudo`
-// makes the first build fail instead.
-func (b *builder) checkProgramExists(ctx context.Context) bool {
-	name := strings.Fields(b.Program.Value)[0]
-	if isPlain, _ := regexp.MatchString(`^[\w./+-]+$`, name); !isPlain {
-		return true
-	}
-	if err := exec.CommandContext(ctx, "sh", "-c", `command -v -- "$1"`, "sh", name).Run(); err != nil {
-		b.report.Add(b.missingProgramError("cannot find the program `" + name + "`"))
-		return false
-	}
-	return true
-}
-
-func (b *builder) missingProgramError(message string) diag.Diagnostic {
-	otherwise := "run it in a container"
-	if !b.Program.Span.IsZero() { // `--ic` would win over the variable
-		otherwise = "omit that flag and " + otherwise
-	}
-	return diag.New(problem.CodeNoProgram, b.Program.Span, message,
-		"install Image Customizer and name it with `--ic`, or "+otherwise+":\n"+b.ContainerHelp)
-}
-
-// buildError returns the diagnostic for the failed build r, with the end of its log. err is the error of the script, or
-// nil if the script succeeded but left no image.
-func (b *builder) buildError(r Result, err error) diag.Diagnostic {
-	log := subprocess.CleanOutput(b.readLog(r.Slug))
+// buildError returns the diagnostic for the failed build r. log is its output. err is the error of the script, or nil
+// if the script succeeded but left no image.
+func (b *builder) buildError(r Result, log string, err error) diag.Diagnostic {
 	d := diag.Diagnostic{Code: codeFailed, Message: "the build of `" + r.Slug + "` failed"}
-	switch exit, hasRun := errors.AsType[*exec.ExitError](err); {
+	exit, hasRun := errors.AsType[*exec.ExitError](err)
+	pathErr, _ := errors.AsType[*fs.PathError](err)
+	switch {
 	case err == nil:
 		d.Message += ": Image Customizer reported success, but `" + r.Output + "` does not exist"
 		d.Help = "if it runs in a container or on another machine, it needs this directory as its working directory"
+	case pathErr != nil && pathErr.Path == b.logFile(r.Slug):
+		return b.writeError(pathErr.Path, err)
 	case !hasRun:
 		d.Message += ": " + err.Error()
 		return d
 	// sudo prints the latter
 	case exit.ExitCode() == exitNotFound, strings.HasSuffix(log, ic.Program+": command not found"):
 		d = b.missingProgramError(d.Message + ", because a program is missing")
-	case strings.Contains(log, ic.NeedsRootMessage):
-		d.Message += " with " + exit.String()
-		d.Help = "write `--ic 'sudo " + ic.Program + "'`"
 	default:
-		d.Message += " with " + exit.String()
+		b.addCause(&d, exit, log)
 	}
-	d.Notes = []string{"the end of " + b.logFile(r.Slug) + ":\n" + subprocess.Shorten(log)}
+	if log != "" {
+		d.Notes = []string{"the end of " + b.logFile(r.Slug) + ":\n" + subprocess.Shorten(log)}
+	}
+	if note := lastGoodNote(r); note != "" {
+		d.Notes = append(d.Notes, note)
+	}
 	return d
+}
+
+// addCause completes d for a script that has ended with exit, and adds a help if the cause is a known one.
+func (b *builder) addCause(d *diag.Diagnostic, exit *exec.ExitError, log string) {
+	const freeSpace = "free some disk space, or build on another disk with `--images-dir`"
+	if isFull(b.Images) { // then the log may lack the cause
+		d.Message += ", because the disk of `" + b.Images + "` is full"
+		d.Help = freeSpace
+		return
+	}
+	if regexp.MustCompile(`(?i)no space left on device|disk quota exceeded`).MatchString(log) {
+		// Image Customizer deletes its scratch files when it fails, so the disk need not be full any more.
+		d.Message += ", because a disk is full"
+		d.Help = freeSpace + "; if that disk has enough, a partition of the image is too small"
+		return
+	}
+	d.Message += " with " + exit.String()
+	if strings.Contains(log, ic.NeedsRootMessage) {
+		d.Help = "write `--ic 'sudo " + ic.Program + "'`"
+	} else if left := regexp.MustCompile(ic.LeftoverMessage).FindStringSubmatch(log); left != nil {
+		d.Help = "a killed build has left `" + left[1] + "`; unmount what is mounted there, and then remove it"
+	}
+}
+
+// isFull reports whether the file system of dir has no room for an image, even a tiny one.
+func isFull(dir string) bool {
+	const leastRoom = 1 << 20
+	var stat unix.Statfs_t
+	return unix.Statfs(dir, &stat) == nil && stat.Blocks > 0 && float64(stat.Bavail)*float64(stat.Bsize) < leastRoom
+}
+
+// lastGoodNote says where the image is that the build of r has set aside. It returns "" if there is none.
+func lastGoodNote(r Result) string {
+	previous := commands.PreviousImage(r.Output)
+	if _, err := os.Lstat(previous); err != nil {
+		return ""
+	}
+	return "the last good image is `" + previous + "`; a build puts it back if its inputs are the same again"
 }

@@ -56,7 +56,7 @@ func NoProgram(at source.Span, cmd subprocess.Command, err error) diag.Diagnosti
 	case !errors.Is(err, fs.ErrNotExist):
 		help = "make it executable with `chmod +x`; a script also needs a `#!` line"
 	}
-	return diag.New(problem.CodeNoProgram, at, message, help)
+	return diag.New(render.CodeNoProgram, at, message, help)
 }
 
 // Run writes the configs of a bundle into a temporary directory, runs the command of --with on each, and reports

@@ -5,7 +5,9 @@ import (
 	"path"
 	"strings"
 
+	"tailor/internal/diag"
 	"tailor/internal/ic"
+	"tailor/internal/layout"
 	"tailor/internal/relpath"
 	"tailor/internal/yamltree"
 	"tailor/matrix"
@@ -29,7 +31,7 @@ func (c *callBuilder) addBaseFlags() {
 				"remove `base`, or remove `operation` to customize that base")
 		}
 	case file != nil:
-		c.call.base, c.baseAt = argPath(file.value), file.at
+		c.setBase(input{baseInput, file.value, argPath(file.value)}, file.at)
 		c.bases.add(file.value, c.Cell.Arch, &yamltree.Node{Span: file.at.Span})
 	case c.findExtraFlag(ic.FlagImage) != nil:
 		c.addImageCache(yamltree.NewString(c.findExtraFlag(ic.FlagImage).value, yamltree.Plain,
@@ -114,8 +116,14 @@ func (c *callBuilder) addBaseFromConfig() {
 // it.
 func (c *callBuilder) addBaseFile(name string, n *yamltree.Node) {
 	c.bases.add(name, c.Cell.Arch, n)
-	c.call.base, c.baseAt = c.checkedArgPath(name, n), labelOf(n)
-	c.addFlag(ic.FlagImageFile, c.call.base)
+	c.setBase(input{baseInput, name, c.checkedArgPath(name, n)}, labelOf(n))
+	c.addFlag(ic.FlagImageFile, c.call.base.path)
+}
+
+// setBase makes a file the base image. at is the value that names it.
+func (c *callBuilder) setBase(base input, at diag.Label) {
+	c.call.base, c.baseAt = base, at
+	c.need(need{input: base, what: "the base image", at: at, isRequired: true})
 }
 
 // addRegistryBase makes image, a reference to a registry, the base image. n is the value that names it.
@@ -135,14 +143,14 @@ func (c *callBuilder) addRegistryBase(image string, n *yamltree.Node) {
 
 // addParentBase makes the image of c.parent the base image.
 func (c *callBuilder) addParentBase() {
-	c.call.base, c.baseAt = c.imagePath(c.parent.Output), c.parent.At
-	c.addFlag(ic.FlagImageFile, c.call.base)
+	c.setBase(input{parentInput, c.parent.Output.Slug, c.imagePath(c.parent.Output)}, c.parent.At)
+	c.addFlag(ic.FlagImageFile, c.call.base.path)
 }
 
 // addImageCache adds the cache directory for a base image from a registry. names are the values that identify the base
 // image, and may be nil; their hash becomes the downloadID.
 func (c *callBuilder) addImageCache(names ...*yamltree.Node) {
-	c.call.cache, c.call.pullsHostArch = argPath(c.options.Images, cacheDir), true
+	c.call.cache, c.call.pullsHostArch = argPath(c.options.Images, layout.BaseCache), true
 	c.addFlag(ic.FlagImageCache, c.call.cache)
 	if userFlag := c.findExtraFlag(ic.FlagImageCache); userFlag != nil {
 		c.call.cache = argPath(userFlag.value)

@@ -65,7 +65,7 @@ func (c *callBuilder) checkFormat() {
 	}
 	if c.op.Name != ic.Customize {
 		requireFormat(c.op.Formats, "`operation: "+c.op.Name+"`", c.operationLabel())
-	} else if ic.IsISO(c.call.base) {
+	} else if ic.IsISO(c.call.base.path) {
 		requireFormat(ic.LiveFormats, "an ISO base", c.baseAt)
 	}
 	if n := c.chain.get(ic.FieldRemovePackageManager); n != nil && strings.EqualFold(n.Value, "true") {

@@ -14,7 +14,7 @@ func TestAssignLocks(t *testing.T) {
 	for i, dirs := range []string{"/a", "/b", "/b /a", "/c", ""} {
 		list[i].sharedDirs = strings.Fields(dirs)
 	}
-	assignLocks(list)
+	assignLocks(list, "/")
 	for i, want := range []bool{true, true, true, false, false} {
 		if c := list[i]; (c.lock == list[0].lock) != want || (c.lock == "") != (len(c.sharedDirs) == 0) {
 			t.Errorf("%v has the lock %q, and /a has %q", c.sharedDirs, c.lock, list[0].lock)
@@ -32,6 +32,11 @@ func TestArchGuard(t *testing.T) {
 	for _, tt := range []struct{ program, env, builds string }{
 		{"imagecustomizer", "", own},
 		{"sudo -E /opt/bin/imagecustomizer", "", own},
+		{"env PATH=$PATH imagecustomizer", "", own},
+		{"TMPDIR=/big sudo -u root nice -n 10 timeout 1h imagecustomizer --log-level debug", "", own},
+		{"time sudo env A=$B docker run ic", "", own},
+		{"DOCKER_HOST=ssh://builder docker run ic", "", both},
+		{"sudo chroot /arm imagecustomizer", "", both},
 		{"imagecustomizer", "TAILOR_IC_ARCH=" + other, other},
 		{"imagecustomizer", "DOCKER_DEFAULT_PLATFORM=linux/" + other, own},
 		{`docker run -v "$PWD:/ws" ic`, "", own},
@@ -48,7 +53,7 @@ func TestArchGuard(t *testing.T) {
 	} {
 		for arch := range unameMachines {
 			cmd := exec.CommandContext(t.Context(), "sh", "-ec",
-				scriptFunction("check_arch")+"check_arch slug "+arch+" "+runnerOf(tt.program))
+				scriptFunction("check_arch")+"check_arch slug "+arch+" "+parseProgram(tt.program).runner)
 			cmd.Env = append(strings.Fields(tt.env), "PATH="+os.Getenv("PATH"))
 			if said, err := cmd.CombinedOutput(); (err == nil) != (arch == tt.builds || tt.builds == both) {
 				t.Errorf("%+v for %s: %v %s", tt, arch, err, said)
@@ -80,7 +85,7 @@ func TestFilledByRoot(t *testing.T) {
 func TestScriptCanBeQuoted(t *testing.T) {
 	t.Parallel()
 	for _, text := range []string{"'", "\\\n", "\t", "\ndefine", "\nendef"} {
-		if strings.Contains(script, text) {
+		if strings.Contains(script(), text) {
 			t.Errorf("the script has %q", text)
 		}
 	}

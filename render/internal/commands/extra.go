@@ -20,6 +20,25 @@ type extraFlag struct {
 
 func (f extraFlag) setsBaseImage() bool { return f.name == ic.FlagImageFile || f.name == ic.FlagImage }
 
+// effectiveWords returns the words of f that can change the image.
+func (f extraFlag) effectiveWords() []string {
+	return f.words[min(neutralWords(f.words[0]), len(f.words)):]
+}
+
+// neutralWords returns how many words, starting with word, make up a flag that does not change the image. That is 0
+// for any other word.
+func neutralWords(word string) int {
+	name, _, isJoined := strings.Cut(word, "=")
+	values, isNeutral := ic.NeutralFlags[name]
+	switch {
+	case !isNeutral:
+		return 0
+	case isJoined:
+		return 1
+	}
+	return 1 + values
+}
+
 // parseExtraFlags groups args into flags. The first argument starts a flag, and so does each one that begins with `--`.
 func parseExtraFlags(args []render.Arg) []extraFlag {
 	var flags []extraFlag

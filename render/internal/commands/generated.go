@@ -1,6 +1,7 @@
 package commands
 
 import (
+	"cmp"
 	"io/fs"
 	"os"
 	"path"
@@ -8,18 +9,23 @@ import (
 	"slices"
 	"strings"
 
+	"tailor/internal/diag"
+	"tailor/internal/ic"
 	"tailor/internal/relpath"
+	"tailor/internal/source"
 	"tailor/render"
 	"tailor/render/bundle"
 )
 
 // generatedInput is a file or directory that a call reads, and that may be created after `tailor render`.
 type generatedInput struct {
+	name     string // its path in the bundle
 	path     string
 	glob     string // selects names in the directory; "" selects all
 	copyPath string // where the config reads it in the output directory, or "" if Image Customizer reads the original
 	// isImage is true for the image of another cell, which this one packs.
 	isImage bool
+	namedAt source.Span // the value that names it, if that is known
 }
 
 // contains reports whether name is g.path or lies below it. With a glob, name must be, or lie in, an entry of g.path
@@ -49,9 +55,15 @@ func (g generatedInput) existingPaths(root string) (names []string) {
 
 // addGenerated records name as an input that a later step creates. A directory must be added before the files in it.
 func (c *callBuilder) addGenerated(name string, u bundle.Untracked) {
-	f, g := &c.call.files, generatedInput{path: name, glob: u.Glob}
+	f, g := &c.call.files, generatedInput{name: u.Path, path: name, glob: u.Glob, namedAt: u.NamedAt}
 	if u.Copied {
 		g.copyPath = argPath(c.options.Configs, u.Path)
+	}
+	if u.Required || !u.Optional && !u.NamedAt.IsZero() {
+		c.need(need{
+			input: input{generatedPlain, u.Path, name}, copyPath: g.copyPath, what: "the generated file",
+			at: diag.Label{Span: u.NamedAt}, isRequired: u.Required,
+		})
 	}
 	if f.optional == nil {
 		f.optional = map[string]bool{}
@@ -67,6 +79,19 @@ func (c *callBuilder) addGenerated(name string, u bundle.Untracked) {
 	}
 	if !slices.ContainsFunc(f.generated, covers) {
 		f.generated = append(f.generated, g)
+	}
+}
+
+// checkPacksItself rejects a generated directory or pattern that covers the image of the call. The script would copy
+// the images, logs and records of earlier builds with it.
+func (c *callBuilder) checkPacksItself() {
+	for _, g := range c.call.generated {
+		g.path = render.WithoutLinks(g.path)
+		if g.copyPath != "" && !g.isImage && g.contains(render.WithoutLinks(c.call.Output)) {
+			c.reportUnbuildable(ic.CodeArgument, diag.Label{Span: cmp.Or(g.namedAt, c.operationLabel().Span)},
+				"the image is built into `"+c.options.Images+"`, and would itself be among the generated files that it gets",
+				"build into another directory with `--images-dir`, or generate the files elsewhere")
+		}
 	}
 }
 

@@ -3,16 +3,14 @@ package commands
 import (
 	"fmt"
 	"io"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 
-	"tailor/internal/ic"
+	"tailor/internal/layout"
 	"tailor/matrix"
-	"tailor/render"
 )
 
 // ninjaRules is a format string that takes the quoted lines of the script and its path. A ninja value cannot contain a
@@ -25,7 +23,7 @@ rule tailor_script
     '%s'
 build %s: tailor_script
 
-# ninja runs a command again when its text changes, so $stamp has a hash of the sizes and times of
+# ninja runs a command again when its text changes, so $stamp has a hash of what stat says about
 # the inputs. The script then decides whether to build.
 rule tailor_image
   description = $slug
@@ -39,18 +37,19 @@ func (l *List) printNinja(w io.Writer) {
 	escapeText := strings.NewReplacer("$", "$$").Replace
 	escapePath := strings.NewReplacer("$", "$$", " ", "$ ", ":", "$:", "|", "${tailor_bar}").Replace
 	const continuation = " $\n    "
-	scriptFile := escapePath(argPath(l.options.Images, doneDir, "."+scriptName))
+	scriptFile := escapePath(argPath(l.options.Images, layout.BuildRecords, "."+scriptName))
 	fmt.Fprintln(w, header)
-	fmt.Fprintf(w, ninjaRules, strings.ReplaceAll(escapeText(strings.TrimSpace(script)), "\n", "'"+continuation+"'"),
+	fmt.Fprintf(w, ninjaRules, strings.ReplaceAll(escapeText(strings.TrimSpace(script())), "\n", "'"+continuation+"'"),
 		scriptFile)
 	fmt.Fprintf(w, "\nbuild %s: phony %s\n", allTarget, strings.Join(matrix.Arches, " "))
 	for _, arch := range matrix.Arches {
 		fmt.Fprintf(w, "build %s: phony%s\n", arch, l.slugsOf(arch, continuation))
 	}
 	stampsByPath, usersOutputs := stampCache{}, ninjaOutputs("build.ninja", map[string]string{})
+	programStamp := l.program.stamp()
 	for _, c := range l.Calls {
 		stampsByPath[c.Output] = "built"
-		record := argPath(l.options.Images, doneDir, c.Slug)
+		record := l.lastRecord(c)
 		fmt.Fprintf(w, "\nbuild %s | %s:%stailor_image %s", escapePath(c.Output), escapePath(record), continuation,
 			scriptFile)
 		for i, name := range c.ninjaInputs(usersOutputs) {
@@ -60,7 +59,7 @@ func (l *List) printNinja(w io.Writer) {
 			fmt.Fprint(w, continuation, escapePath(name))
 		}
 		arguments := strings.ReplaceAll(escapeText(strings.Join(l.scriptArgLines(c), "\n")), "\n", continuation)
-		stamp := stampsByPath.inputStamp(c) + l.externalBuildStamp(c, record)
+		stamp := stampsByPath.inputStamp(c, programStamp) + outputStamp(c, record)
 		fmt.Fprintf(w, "\n  slug = %s\n  stamp = %s\n  arguments = %s\n", c.Slug, stamp, arguments)
 		if filepath.Clean(c.Output) != c.Slug {
 			fmt.Fprintf(w, "build %s: phony %s\n", c.Slug, escapePath(c.Output))
@@ -75,7 +74,7 @@ func (l *List) printNinja(w io.Writer) {
 // does not exist yet is replaced by those usersOutputs that lie in it or in its copy. If there are none, the path is
 // omitted if it is optional or its copy exists.
 func (c Call) ninjaInputs(usersOutputs []string) []string {
-	inputs := slices.Concat([]string{c.base}, c.prerequisites)
+	inputs := slices.Concat([]string{c.base.path}, c.prerequisites)
 	inputs = slices.DeleteFunc(inputs, func(name string) bool { return name == "" || c.optional[name] && !exists(name) })
 	for _, g := range c.generated {
 		if g.isImage || len(g.existingPaths(g.path)) > 0 {
@@ -120,59 +119,4 @@ func ninjaOutputs(name string, variables map[string]string) (outputs []string) {
 		}
 	}
 	return outputs
-}
-
-// externalBuildStamp returns a stamp of the image of c if something other than c wrote it last, and otherwise "".
-// record is the path of its build record. ninja knows only of its own builds, and would keep an image that `tailor
-// build` has built from other values.
-func (l *List) externalBuildStamp(c Call, record string) string {
-	text, _ := os.ReadFile(record)
-	recorded, errRecord := os.Stat(record)
-	image, errImage := os.Stat(c.Output)
-	if errRecord != nil || errImage != nil { // then ninja runs the script anyway
-		return ""
-	}
-	if strings.HasPrefix(string(text), c.Digest+" "+l.callHash(c)+"\n") && !image.ModTime().After(recorded.ModTime()) {
-		return ""
-	}
-	return "-" + stampOf(c.Output)
-}
-
-// stampCache caches the results of stampOf by path.
-type stampCache map[string]string
-
-// inputStamp returns a hash of the sizes, times and modes of all inputs of a call that its digest does not cover.
-func (cache stampCache) inputStamp(c Call) string {
-	names := slices.Concat([]string{c.base, c.toolsDir}, c.watched)
-	for _, g := range c.generated {
-		if !g.isImage {
-			names = slices.Concat(names, g.existingPaths(g.path), g.existingPaths(g.copyPath))
-		}
-	}
-	for i, name := range names {
-		if cache[name] == "" {
-			cache[name] = stampOf(name)
-		}
-		names[i] = cache[name]
-	}
-	return shortHash(strings.Join(names, " "))
-}
-
-// stampOf returns a hash of the sizes, times and modes of a file, or of the files in a directory.
-func stampOf(name string) string {
-	if name == "" {
-		return "none"
-	}
-	var all strings.Builder
-	// The callback never fails, so neither does WalkDir.
-	_ = filepath.WalkDir(render.WithoutLinks(name), func(name string, _ fs.DirEntry, _ error) error {
-		if ic.IsRepoData(filepath.Base(name)) {
-			return fs.SkipDir
-		}
-		if info, err := os.Stat(name); err == nil && !info.IsDir() {
-			fmt.Fprintln(&all, name, info.Size(), info.ModTime().UnixNano(), info.Mode())
-		}
-		return nil
-	})
-	return shortHash(all.String())
 }

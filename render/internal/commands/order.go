@@ -53,7 +53,7 @@ func (p *Planner) sortParentsFirst(drafts []*draft, report *diag.Report) []*draf
 			return
 		}
 		done[d] = false
-		d.addImplicitParent(byName[filepath.Base(d.call.base)], report)
+		d.addImplicitParent(byName[filepath.Base(d.call.base.path)], report)
 		for _, slug := range d.call.Parents {
 			visit(p.drafts[slug])
 		}
@@ -70,11 +70,11 @@ func (p *Planner) sortParentsFirst(drafts []*draft, report *diag.Report) []*draf
 // producer may be nil.
 func (d *draft) addImplicitParent(producer *draft, report *diag.Report) {
 	if producer == nil || slices.Contains(d.call.Parents, producer.call.Slug) ||
-		!samePath(producer.call.Output, d.call.base) {
+		!samePath(producer.call.Output, d.call.base.path) {
 		return
 	}
-	// make matches paths by their text
-	d.call.base, d.call.Parents = producer.call.Output, append(d.call.Parents, producer.call.Slug)
+	d.call.base.path = producer.call.Output // make matches paths by their text
+	d.call.Parents = append(d.call.Parents, producer.call.Slug)
 	if producer != d {
 		report.AddIn(d.call.Slug, newWarning(render.CodeParentLeftOut, d.baseAt,
 			"`tailor affected` and CI jobs cannot tell that this file is built by `"+producer.call.Slug+"`",

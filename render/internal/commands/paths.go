@@ -92,9 +92,10 @@ func (p *Planner) checkDirectoryOutputs(drafts []*draft, b *bundle.Bundle, repor
 		}
 		dir := render.WithoutLinks(d.call.Output)
 		inputs := slices.Concat(relpath.JoinAll(p.root, p.w.Sources()), relpath.JoinAll(b.Dir, b.Files), []string{
-			render.WithoutLinks(p.options.Configs), render.WithoutLinks(cmp.Or(d.call.base, p.root)),
+			render.WithoutLinks(p.options.Configs), render.WithoutLinks(cmp.Or(d.call.base.path, p.root)),
 		})
-		wasBuilt := exists(argPath(images, doneDir, d.call.Slug)) || exists(argPath(images, buildDir, d.call.Slug))
+		wasBuilt := exists(argPath(images, layout.BuildRecords, d.call.Slug)) ||
+			exists(argPath(images, layout.BuildDirs, d.call.Slug))
 		if !wasBuilt || slices.ContainsFunc(inputs, func(name string) bool { return relpath.IsWithin(name, dir) }) {
 			report.AddIn(d.call.Slug, newError(ic.CodeArgument, labelOf(n),
 				"the image would replace the directory `"+d.call.Output+"`, which tailor did not build",

@@ -2,9 +2,7 @@ package commands
 
 import (
 	"cmp"
-	"path"
 	"runtime"
-	"slices"
 	"strings"
 
 	"tailor/internal/diag"
@@ -12,16 +10,7 @@ import (
 	"tailor/internal/relpath"
 	"tailor/internal/shell"
 	"tailor/internal/yamltree"
-	"tailor/matrix"
 	"tailor/render"
-)
-
-// The results of runnerOf for a command that names no architecture: where it runs Image Customizer. See check_arch in
-// the script.
-const (
-	onHost        = "host"
-	inContainer   = "container"
-	unknownRunner = "unknown"
 )
 
 // unameMachines maps each architecture to the name that `uname -m` prints for it.
@@ -37,41 +26,28 @@ func ArchIn(text string) string {
 	return ""
 }
 
-// runnerOf returns the architecture as which the shell command program runs Image Customizer, if the command names one.
-// Otherwise it returns onHost, inContainer or unknownRunner. A wrapper, a remote machine and a variable are unknown,
-// because they can give any architecture.
-func runnerOf(program string) string {
-	for _, arch := range matrix.Arches {
-		if strings.Contains(program, "linux/"+arch) || strings.Contains(program, "qemu-"+unameMachines[arch]) {
-			return arch
-		}
-	}
-	plain := strings.NewReplacer("$PWD", "", "${PWD}", "", "$(pwd)", "", "`pwd`", "").Replace(program)
-	words := strings.Fields(plain)
-	for len(words) > 1 && (path.Base(words[0]) == "sudo" || strings.HasPrefix(words[0], "-")) {
-		words = words[1:]
-	}
-	choosesPlatform := strings.ContainsAny(plain, "$`") || strings.Contains(plain, "--platform") ||
-		strings.Contains(plain, "--arch")
-	switch {
-	case len(words) == 1 && path.Base(words[0]) == ic.Program:
-		return onHost
-	case len(words) > 1 && slices.Contains([]string{"docker", "podman"}, path.Base(words[0])) && words[1] == "run" &&
-		!choosesPlatform:
-		return inContainer
-	}
-	return unknownRunner
-}
-
 // checkRunner warns if the cell pulls its base image from a registry, is for another architecture than this machine's,
 // and the script cannot determine as which architecture Image Customizer runs.
 func (c *callBuilder) checkRunner() {
 	isForeign := c.call.pullsHostArch && c.Cell.Arch != runtime.GOARCH
-	if isForeign && c.options.Arch == "" && runnerOf(c.options.Program) == unknownRunner {
+	if isForeign && c.options.Arch == "" && c.program.runner == unknownRunner {
 		c.warn(render.CodeBaseArch, c.baseAt,
 			"the registry provides the base for `"+c.Cell.Arch+"` only if Image Customizer runs on that architecture",
 			"tailor cannot tell from your `--ic` whether it does; if so, set `TAILOR_IC_ARCH="+c.Cell.Arch+"`")
 	}
+}
+
+// checkSubstitutions warns of each command substitution in the program, because only a build evaluates it.
+func (p *Planner) checkSubstitutions() []diag.Diagnostic {
+	warnings := make([]diag.Diagnostic, len(p.program.substitutions))
+	for i, text := range p.program.substitutions {
+		warnings[i] = diag.Diagnostic{
+			Severity: diag.Warning, Code: render.CodeUncounted,
+			Message: "changes to the output of `" + text + "` in the command for Image Customizer will not trigger a rebuild",
+			Help:    "put that output into an environment variable, and use the variable in the command",
+		}
+	}
+	return warnings
 }
 
 // defaultToolchain returns the default entry of `toolchains` in tailor.yaml, or nil if that names no container.

@@ -5,6 +5,7 @@ import (
 	"io"
 	"slices"
 
+	"tailor/internal/layout"
 	"tailor/internal/shell"
 )
 
@@ -23,7 +24,7 @@ func (l *List) printShell(w io.Writer) {
 		}
 	}
 	if len(l.Calls) > 0 { // if Image Customizer made the directory, it would belong to root
-		fmt.Fprintln(w, "mkdir -p", shell.Quote(argPath(l.options.Images, buildDir)))
+		fmt.Fprintln(w, "mkdir -p", shell.Quote(argPath(l.options.Images, layout.BuildDirs)))
 	}
 	for _, c := range l.Calls {
 		for _, step := range l.setupSteps(c) {
@@ -49,7 +50,7 @@ func (l *List) setupSteps(c Call) (steps [][]string) {
 		steps = append(steps, []string{"check_digest", c.Slug, c.Digest, configs, "required"})
 	}
 	if c.pullsHostArch {
-		steps = append(steps, []string{"check_arch", c.Slug, c.Arch, runnerOf(l.options.Program)})
+		steps = append(steps, []string{"check_arch", c.Slug, c.Arch, l.program.runner})
 	}
 	for _, g := range c.generated {
 		step := []string{"copy_files", argPath(l.options.Images), configs, "keep-newer", g.path, g.copyPath}

@@ -15,8 +15,6 @@ import (
 const (
 	// CodeUsage is a wrong option, or a wrong command line.
 	CodeUsage diag.Code = "T0606"
-	// CodeNoProgram is a program that cannot be started.
-	CodeNoProgram diag.Code = "T0708"
 )
 
 // Usage returns the error about a wrong option.

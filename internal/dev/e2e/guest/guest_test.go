@@ -49,10 +49,15 @@ func TestWholeImages(t *testing.T) {
 		"built":           {"core-1.2.3.raw": "core core=1.2.3", "app-1.2.3.raw": "app core=1.2.3 app=1.2.3"},
 		"built-again":     {},
 		"made-afterwards": {},
+		"fetched-again":   {},
 	} {
 		if diff := cmp.Diff(want, built(t, filepath.Join(seen, round))); diff != "" {
 			t.Errorf("the images of round %q (-want +got):\n%s", round, diff)
 		}
+	}
+	// job.sh has checked that the images are the old ones, to the byte.
+	if undone := read(t, seen+"/undone"); !regexp.MustCompile(`^restored .*core.*\ncurrent .*app.*\n$`).Match(undone) {
+		t.Errorf("after a failed build is undone, tailor prints:\n%s", undone)
 	}
 	if diff := cmp.Diff(files(t, seen+"/beside"), files(t, seen+"/neighbour/"+core)); diff != "" {
 		t.Errorf("the files of core (-built beside image.yaml +built from out/):\n%s", diff)

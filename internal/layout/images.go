@@ -1,0 +1,34 @@
+package layout
+
+import (
+	"slices"
+	"strings"
+)
+
+// What builds keep in the directory of the images. docs/internals/builds.md describes it, and the build script has the
+// same names.
+const (
+	// BuildDirs has the build directory of each slug, so that builds can run at once.
+	BuildDirs = ".build"
+	// BaseCache has the base images from registries.
+	BaseCache = ".cache"
+	// BuildLogs has the log of each slug, unless `--log-dir` names another directory.
+	BuildLogs = ".logs"
+	// BuildRecords has the record of the last build of each slug, and the locks.
+	BuildRecords = ".done"
+	// CellRecords is in BuildRecords. It has a directory for each slug, with a record for each name of its image.
+	CellRecords = ".cells"
+	// RecordSuffix follows the name of the image in the name of such a record.
+	RecordSuffix = ".record"
+	// PreviousPrefix precedes the name of the last good image while that is set aside.
+	PreviousPrefix = ".previous-"
+)
+
+// IgnoreAll is the text of the .gitignore in a directory of images that tailor has created.
+const IgnoreAll = "*\n"
+
+// IsBuildState reports whether name, in a directory of images, is one of the hidden entries that builds keep there.
+func IsBuildState(name string) bool {
+	return slices.Contains([]string{BuildDirs, BaseCache, BuildLogs, BuildRecords}, name) ||
+		strings.HasPrefix(name, PreviousPrefix)
+}

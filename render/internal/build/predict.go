@@ -1,0 +1,79 @@
+package build
+
+import (
+	"context"
+	"os"
+	"os/exec"
+	"runtime"
+	"slices"
+	"strings"
+
+	"tailor/internal/work"
+	"tailor/render/internal/commands"
+)
+
+// forcedReason is the reason of each build with [Options.Force].
+const forcedReason = "it was forced"
+
+// predict asks the script about each image, and sets its state to Current, Restorable or Outdated, the last with a
+// reason. A dry run ends with these states, and a real run starts from them.
+func (b *builder) predict(ctx context.Context) {
+	how := commands.Invocation{Mode: commands.ModeCheck, IsStale: b.IsStale}
+	if b.DryRun {
+		scratch, err := os.MkdirTemp("", "tailor-")
+		if err == nil {
+			defer os.RemoveAll(scratch) //nolint:errcheck // it only has checksums
+		} else {
+			scratch = os.DevNull // then a shared base is read for each image
+		}
+		how.Scratch = scratch
+	}
+	calls := b.list.Calls
+	statuses := make([]string, len(calls))
+	_ = work.Each(ctx, "checking images", len(calls), runtime.GOMAXPROCS(0), func(_, i int) { // Run checks ctx.Err
+		statuses[i] = b.status(ctx, calls[i], how)
+	})
+	for i, c := range calls { // parents come first
+		if b.parentIn(c, Restorable) != "" {
+			statuses[i] = b.status(ctx, c, how)
+		}
+		b.setPrediction(i, statuses[i])
+		if b.results[i].State == Restorable {
+			how.Restored = append(how.Restored, c.Output)
+		}
+	}
+}
+
+// status returns the answer of the script for c.
+func (b *builder) status(ctx context.Context, c commands.Call, how commands.Invocation) string {
+	out, _ := exec.CommandContext(ctx, "sh", commands.ShellArgs(b.list, c, how)...).Output() // a build shows the error
+	return strings.TrimSuffix(string(out), "\n")
+}
+
+// setPrediction sets the state of the call with index i from status, the answer of the script. An image is only current
+// if its parents stay as they are, because no two builds give the same bytes.
+func (b *builder) setPrediction(i int, status string) {
+	c, r := b.list.Calls[i], &b.results[i]
+	isUsable := status == commands.StatusCurrent || status == commands.StatusRestore
+	switch parent := b.parentIn(c, Outdated); {
+	case isUsable && parent != "":
+		r.Reason = parentReason(parent)
+	case status == commands.StatusRestore:
+		r.State = Restorable
+	case status == commands.StatusCurrent:
+		r.State = Current
+		r.Size, _ = imageSize(c.Output)
+	default:
+		r.Reason = b.explain(c, status)
+	}
+}
+
+// parentIn returns the slug of a parent of c that is in one of states, or "". It ignores parents that have no call.
+func (b *builder) parentIn(c commands.Call, states ...State) string {
+	for _, slug := range c.Parents {
+		if i, ok := b.indexBySlug[slug]; ok && slices.Contains(states, b.results[i].State) {
+			return slug
+		}
+	}
+	return ""
+}

@@ -1,0 +1,124 @@
+package build
+
+import (
+	"context"
+	"errors"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"syscall"
+
+	"golang.org/x/sys/unix"
+
+	"tailor/internal/diag"
+	"tailor/internal/layout"
+	"tailor/internal/relpath"
+	"tailor/internal/shell"
+	"tailor/internal/source"
+	"tailor/render"
+	"tailor/render/internal/commands"
+	"tailor/render/output"
+)
+
+// This file has what is checked and created before the first build starts.
+
+// checkProgram reports a missing program: as an error, or in a dry run as a warning.
+func (b *builder) checkProgram(ctx context.Context) {
+	name := strings.Fields(b.Program.Value)[0]
+	isPlain, _ := regexp.MatchString(`^[\w./+-]+$`, name)
+	if !isPlain || exec.CommandContext(ctx, "sh", "-c", `command -v -- "$1"`, "sh", name).Run() == nil {
+		name = commands.MissingProgram(b.list)
+	}
+	if name == "" {
+		return
+	}
+	d := b.missingProgramError("cannot find the program `" + name + "`")
+	if b.DryRun {
+		d.Severity = diag.Warning
+	}
+	b.report.Add(d)
+}
+
+func (b *builder) missingProgramError(message string) diag.Diagnostic {
+	otherwise := "run it in a container"
+	if !b.Program.Span.IsZero() { // `--ic` would win over the variable
+		otherwise = "omit that flag and " + otherwise
+	}
+	return diag.New(render.CodeNoProgram, b.Program.Span, message,
+		"install Image Customizer and name it with `--ic`, or "+otherwise+":\n"+b.ContainerHelp)
+}
+
+// makeDirectories creates the directories for the images and the logs, and reports whether that succeeded. A new images
+// directory gets a .gitignore that ignores everything.
+func (b *builder) makeDirectories() bool {
+	_, statErr := os.Lstat(b.Images)
+	for _, dir := range []string{b.Images, filepath.Dir(b.logFile("any"))} {
+		flag := "--images-dir"
+		if dir != b.Images && b.Logs != "" {
+			flag = "--log-dir"
+		}
+		if err := os.MkdirAll(dir, 0o777); err != nil {
+			b.report.Add(diag.New(output.CodeWrite, source.NewOutputPath(dir).Whole(),
+				"cannot create `"+dir+"`: "+diag.Cause(err), "name a directory that you can write to with `"+flag+"`"))
+			return false
+		}
+	}
+	if statErr != nil {
+		_ = os.WriteFile(filepath.Join(b.Images, ".gitignore"), []byte(layout.IgnoreAll), 0o666) //nolint:gosec // umask
+	}
+	return true
+}
+
+// checkWritable reports the first log or record of the coming builds that the user cannot write, and returns false in
+// that case. The usual cause is an earlier `sudo tailor build` or `sudo make`.
+func (b *builder) checkWritable() bool {
+	records := filepath.Join(b.Images, layout.BuildRecords)
+	for i, c := range b.list.Calls {
+		if b.results[i].State == Current {
+			continue
+		}
+		log := b.logFile(c.Slug)
+		cell := filepath.Dir(commands.RecordOf(b.list, c))
+		for _, name := range []string{log, filepath.Dir(log), records, filepath.Dir(cell), cell} {
+			if err := unix.Access(name, unix.W_OK); err != nil && !errors.Is(err, fs.ErrNotExist) {
+				b.report.Add(b.writeError(name, err))
+				return false
+			}
+		}
+	}
+	return true
+}
+
+// writeError returns the diagnostic for err, a failure to write the file or directory name.
+func (b *builder) writeError(name string, err error) diag.Diagnostic {
+	cause, help := diag.Cause(err), diag.WriteHelp(err)
+	if errors.Is(err, fs.ErrPermission) && belongsToRoot(name) {
+		cause = "it belongs to root"
+		help = "run `sudo chown -R \"$(id -u)\" " + shell.Join(b.reclaimed(name)) + "`, and run tailor itself without sudo"
+	}
+	return diag.New(output.CodeWrite, source.NewOutputPath(name).Whole(), "cannot write `"+name+"`: "+cause, help)
+}
+
+// reclaimed returns what the user must take back from root in order to write name: the logs and the records, if name is
+// among them. The build directories are left out, because something may be mounted there.
+func (b *builder) reclaimed(name string) []string {
+	dirs := []string{filepath.Join(b.Images, layout.BuildLogs), filepath.Join(b.Images, layout.BuildRecords)}
+	dirs = slices.DeleteFunc(dirs, func(dir string) bool { return !relpath.IsDir(dir) })
+	if slices.ContainsFunc(dirs, func(dir string) bool { return relpath.IsWithin(name, dir) }) {
+		return dirs
+	}
+	return []string{name}
+}
+
+func belongsToRoot(name string) bool {
+	info, err := os.Stat(name)
+	if err != nil {
+		return false
+	}
+	stat, ok := info.Sys().(*syscall.Stat_t)
+	return ok && stat.Uid == 0
+}

@@ -1,0 +1,125 @@
+#!/bin/sh
+# Builds one image with Image Customizer. make, ninja and tailor build all run this script.
+#
+#   build-image.sh MODE SLUG IMAGE DIGEST [OPTION]... -- PROGRAM ARGUMENT...
+#
+# MODE is "check" to print "current", "restore" or the reason to build the image, "update" to act
+# on that answer, or "build" to build the image in any case. PROGRAM is text for a shell.
+# No path has a line break, so lists are split at line breaks.
+# shellcheck disable=SC2086 # the lists are meant to be split
+# shellcheck disable=SC2030,SC2031 # subshells set variables for themselves on purpose
+# shellcheck disable=SC2317 # functions are called through each_input and cached
+# shellcheck disable=SC3013 # every shell has -nt, and POSIX has it since 2024
+# shellcheck disable=SC3040 # pipefail is only turned off where it exists
+[ -z "${ZSH_VERSION-}" ] || emulate sh # make runs this script in its SHELL, with its flags
+[ -z "${BASH_VERSION-}${ZSH_VERSION-}" ] || set +o pipefail
+case "$*" in update* | build* | *\$*) environment=$(export -p) ;; *) environment="" ;; esac
+set +e -fu
+unset CDPATH
+IFS="
+"
+
+# as_user TEXT ARGUMENT... evaluates TEXT in the environment of the user, whose variables this
+# script may have overwritten.
+as_user() (
+  trap "exit 130" HUP INT TERM
+  set +fu
+  unset IFS
+  (eval "$environment") 2>/dev/null && eval "$environment" # bash exits at a read-only variable
+  eval "shift; $1"
+)
+
+# expand WORD sets "expanded" to the value of a word of PROGRAM.
+expand() {
+  case $1 in
+  *[!A-Za-z0-9_./+-]*) expanded=$(as_user "printf %s $1") ;;
+  *) expanded=$1 ;;
+  esac
+}
+
+# add_input KIND NAME PATH [GLOB] adds a file, a directory, or what a glob matches in a directory.
+# NAME is for the record, and does not depend on the current directory. KIND is one of these:
+#   base, parent   the base image, which is a plain file or the image of another cell
+#   packed         another image of a cell
+#   program        Image Customizer, or the wrapper that starts it
+#   rpms, tools    an RPM source of the cell, or the tools directory
+#   source, copy   a generated path, and its copy among the configs
+#   generated      a generated path that has no copy
+#   file           any other path
+add_input() { inputs=$inputs$1$IFS$2$IFS$3$IFS${4:--}$IFS; }
+
+# add_copy FROM TO [GLOB] adds a generated path that is copied to TO before the build.
+add_copy() {
+  name=$2/
+  name=${name#"$configs"/}
+  name=${name%/}
+  add_input source "${name:-.}" "$1" "${3-}"
+  case $stale in *"$IFS$2$IFS"*) ;; *) add_input copy "${name:-.}" "$2" "${3-}" ;; esac
+  copies=${copies}keep-newer$IFS$1$IFS$2$IFS${3-}$IFS
+}
+
+# add_program WORD adds the file that a word of PROGRAM names. sudo searches more directories.
+add_program() {
+  expand "$1"
+  file=$expanded
+  dirs=$search:/usr/local/sbin:/usr/local/bin:/usr/sbin:
+  while [ "$file" = "${file#*/}" ] && [ -n "$dirs" ]; do
+    [ ! -f "${dirs%%:*}/$file" ] || file=${dirs%%:*}/$file
+    dirs=${dirs#*:}
+  done
+  [ -f "$file" ] || return 0
+  add_input program "$1" "$file"
+  has_program=yes
+}
+
+# add_variable NAME adds the value of a variable in PROGRAM. A directory only says where things are.
+add_variable() {
+  expand "\"\$$1\""
+  [ ! -d "$expanded" ] || return 0
+  sum=$(printf %s "$expanded" | cksum)
+  variables="${variables}variable ${sum%% *} $1$IFS"
+}
+
+mode=$1 slug=$2 image=$3 digest=$4
+shift 4
+call="" old_call="" configs="" config="" versioned="" search=${PATH-} has_program="" variables=""
+inputs="" copies="" stale=$IFS sides="" parents="" arch="" runner="" cache="" download="" lock=""
+owned="" log="" scratch=""
+while [ "$1" != -- ]; do
+  case $1 in
+  --call) call=$2 ;;                       # HASH: of PROGRAM and the flags that the user added
+  --old-call) old_call=$2 ;;               # HASH: the same in old records, if it differs
+  --configs) configs=$2 ;;                 # DIR: has the rendered configs
+  --versioned) configs=$2 versioned=yes ;; # DIR: has them, and a manifest that must list this one
+  --config) config=$2 ;;                   # FILE: the config of this cell
+  --path) expand "$2"; search=$expanded ;; # WORD: the PATH that PROGRAM sets
+  --program) add_program "$2" ;;
+  --variable) add_variable "$2" ;;
+  --input) add_input "$2" "$3" "$4"; shift 2 ;;
+  --copy) add_copy "$2" "$3"; shift ;;
+  --copy-glob) add_copy "$2" "$3" "$4"; shift 2 ;;
+  --pack) copies=${copies}overwrite$IFS$2$IFS$3$IFS$IFS; shift ;; # FROM TO: an image to copy
+  --side) sides=$sides$2$IFS ;;            # DIR: gets the files to sign, or the SELinux policy
+  --parent) parents=$parents$2$IFS ;;      # SLUG: this image is made from that cell
+  --arch) arch=$2 runner=$3; shift ;;      # ARCH RUNNER: see check_arch
+  --cache) cache=$2 download=$3; shift ;;  # DIR NAME: the cache for a base from a registry
+  --lock) lock=$2 ;;                       # NAME: builds with the same lock run one at a time
+  --own) owned=$owned$2$IFS ;;             # DIR: sudo fills it, and the user gets it afterwards
+  --log) log=$2 ;;                         # FILE: gets the output; messages go to descriptor 3
+  --scratch) scratch=$2 ;;                 # DIR: for a dry run, which writes nowhere else
+  --stale) stale=$stale$2$IFS ;;           # PATH: a copy that tailor render would change
+  *) echo "$slug: unknown option $1" >&2; exit 2 ;;
+  esac
+  shift 2
+done
+program=$2
+shift 2
+call_text="$program $*"
+
+case $image in */*) images=${image%/*} ;; *) images=. ;; esac
+previous=$images/.previous-${image##*/} # the last good image, until a build succeeds
+state=$images/.done                     # unlike .build, this directory never belongs to root
+cell=$state/.cells/$slug
+record=$cell/${image##*/}.record
+last_record=$state/$slug # a copy of the latest record of the cell, whatever the name of its image
+

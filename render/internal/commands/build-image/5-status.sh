@@ -1,0 +1,126 @@
+# --- The record, and whether the image is current. A record has the digest and the hash of the call,
+# the name of its format, and then the lines of describe for the inputs and for the image.
+
+record_format="format 3"
+
+# write_record INPUTS records that the image was made from these inputs.
+write_record() {
+  text="$digest $call$IFS$record_format$IFS${1:+$1$IFS}$(describe_image "$image")"
+  [ -z "$sides" ] || [ -n "$(missing_side)" ] || text="$text${IFS}sides - ."
+  mkdir -p "$cell" && store "$record" "$text" && store "$last_record" "$text"
+}
+
+# is_recorded_image PATH succeeds if the file has the content that the build gave to the image.
+is_recorded_image() { [ "$(describe_image "$1")" = "$(grep -s "^image " "$record")" ]; }
+
+# first_difference TEXT TEXT prints a line that only one of the texts has.
+first_difference() {
+  [ "$1" = "$2" ] || printf "%s\n" "$1" "$2" | LC_ALL=C sort | LC_ALL=C uniq -u | sed -n "/./{p;q;}"
+}
+
+# has_name LINES NAME succeeds if one of those lines of a record is about NAME.
+has_name() { printf "%s\n" "$1" | cut -d " " -f 3- | grep -qxF -e "$2"; }
+
+# Prints which of the inputs differs from the record, if any. A program that is not installed is no
+# reason to build, so a machine without it can still find that the images are current.
+changed_input() {
+  now=$(describe_inputs)
+  recorded=$(sed -e 1,2d -e "/^image /d" -e "/^sides /d" "$record")
+  [ -n "$has_program" ] || recorded=$(printf "%s\n" "$recorded" | sed "/^program /d")
+  line=$(first_difference "$now" "$recorded")
+  name=${line#* * }
+  case $line in
+  "") ;;
+  "base "*) echo "the base image changed" ;;
+  "parent "* | "packed "*) echo "its parent ${name%%/*} changed" ;;
+  "program "*) printf "%s\n" "the program $name changed" ;;
+  "variable "*) echo "the variable $name changed" ;;
+  "unsteady "*) printf "%s\n" "$name changed during the last build" ;;
+  *)
+    verb=changed
+    has_name "$now" "$name" || verb="was deleted"
+    has_name "$recorded" "$name" || verb="is new"
+    printf "%s\n" "$name $verb" ;;
+  esac
+}
+
+# changed_call RECORD prints what differs in the first line of a record, if anything.
+changed_call() {
+  read -r first <"$1"
+  case $first in
+  "$digest $call") ;;
+  "$digest "*) echo "the command or its flags changed" ;;
+  "$digest") ;;
+  *) echo "the config or one of its files changed" ;;
+  esac
+}
+
+# changed_output PATH prints what has happened to the results of the build, if anything. Side
+# outputs may be edited, because that is how they are signed. But they have only one place, so they
+# must be those of this image, and not of another name or of a build that failed.
+changed_output() {
+  if ! is_recorded_image "$1"; then
+    echo "the image was modified"
+  elif ! grep -q "^sides " "$record"; then
+    return
+  elif [ -n "$(missing_side)" ]; then
+    printf "%s\n" "the files in $(missing_side) are missing"
+  elif ! cmp -s "$record" "$last_record" || { [ "$1" != "$image" ] && has_newer_side; }; then
+    echo "another build wrote its side outputs"
+  fi
+}
+
+has_newer_side() { [ -n "$(find $sides -newer "$record" 2>/dev/null)" ]; }
+
+# reason_to_build PATH prints why the image at PATH is not current, or nothing if it is.
+reason_to_build() {
+  if [ ! -e "$1" ]; then
+    if [ -s "$record" ]; then echo "the image is missing"; else echo "there is no image yet"; fi
+  elif [ ! -s "$last_record" ]; then
+    echo "there is no record of its build"
+  elif has_old_record && matches_old_record "$1"; then
+    return
+  elif [ -s "$record" ]; then
+    why=$(changed_call "$record")
+    [ -n "$why" ] || why=$(changed_input)
+    printf %s "${why:-$(changed_output "$1")}"
+  else
+    why=$(changed_call "$last_record")
+    echo "${why:-the image or one of its inputs changed}"
+  fi
+}
+
+# Prints "current", "restore" if the image that was set aside is current, or the reason to build.
+status() (
+  [ ! -e "$image" ] || seen=$(summary)
+  reason=$(reason_to_build "$image")
+  if [ -z "$reason" ]; then
+    [ -n "$scratch" ] || remember_current 2>/dev/null
+    echo current
+  elif [ -e "$previous" ]; then
+    reason=$(reason_to_build "$previous")
+    printf "%s\n" "${reason:-restore}"
+  else
+    printf "%s\n" "$reason"
+  fi
+)
+
+# Replaces an old record, or else stores the summary.
+remember_current() {
+  if has_old_record; then write_record "$(describe_inputs)"; else remember_summary; fi
+}
+
+# Stores the summary in "seen", which makes the next check fast.
+remember_summary() {
+  store "$cell/summary" "$seen" || return
+  each_input distrust_summary
+  distrust_summary image - "$image"
+}
+
+distrust_summary() { distrust_if_fresh "$cell/summary" "$3"; }
+
+if [ "$mode" = check ]; then
+  status
+  exit
+fi
+

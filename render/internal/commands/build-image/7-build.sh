@@ -1,0 +1,172 @@
+# --- The build.
+
+# say TEXT tells the user what is happening. tailor build reads these lines, and may be gone.
+say() {
+  if [ -n "$log" ]; then (printf "%s\n" "$1" >&3) 2>/dev/null; else printf "%s\n" "$1"; fi
+}
+
+# wait_for_lock FLAG WHAT locks the file on its input, until that file is closed.
+wait_for_lock() {
+  flock -n "$1" 0 2>/dev/null
+  [ $? = 1 ] || return 0 # it is locked, or the file system has no locks
+  say "$slug is waiting for $2"
+  flock "$1" 0
+}
+
+# remove PATH deletes an image. A directory that belongs to root can only be renamed.
+remove() {
+  [ -e "$1" ] || [ -L "$1" ] || return 0
+  rm -rf "$1" 2>/dev/null || mv "$1" "$image.old.$$"
+}
+
+# Tells tailor render that the config is in use, and waits for other builds of this cell and of its
+# parents. The last parent is the base, which must stay in place.
+lock_cell() {
+  if [ -r "$config" ] && [ -r "$configs" ]; then
+    exec 4<"$configs" 5<"$config"
+    flock -n -s 0 <&4 2>/dev/null
+    flock -n -s 0 <&5 2>/dev/null
+  fi
+  exec 7>>"$cell/lock"
+  wait_for_lock -x "another build of the same cell" <&7
+  for parent in $parents; do
+    [ -r "$state/.cells/$parent/lock" ] || continue
+    exec 6<"$state/.cells/$parent/lock"
+    wait_for_lock -s "the build of its parent $parent" <&6
+  done
+}
+
+# Waits for the builds that write into the same directories. A build that must download its base
+# keeps the lock of the cache, and then leaves a mark for later builds. The mark expires after an
+# hour, because a tag can move.
+lock_shared_directories() {
+  if [ -n "$cache" ]; then
+    exec 8>>"$state/.cache-lock"
+    wait_for_lock -x "a build that downloads its base image" <&8
+    mark=$state/.fetched-$download
+    if [ -d "$cache" ] && [ -n "$(find "$mark" -mmin -60 2>/dev/null)" ]; then exec 8>&-; else rm -f "$mark"; fi
+  fi
+  if [ -n "$lock" ]; then
+    exec 9>>"$state/.lock-$lock"
+    wait_for_lock -x "a build that uses the same RPM, tools or build directory" <&9
+  fi
+}
+
+# Brings the copies of generated files up to date. Builds take turns, so that none of them replaces
+# a copy that another has just made and is reading.
+make_copies() (
+  [ -n "$copies" ] || exit 0
+  exec 9>>"$state/.copy-lock"
+  flock -x 0 <&9 2>/dev/null
+  printf %s "$copies" | while read -r how && read -r from && read -r to && read -r glob; do
+    copy_files "$images" "$configs" "$how" "$from" "$to" "$glob" || exit
+  done
+)
+
+# Ends the script if Image Customizer need not run, and otherwise sets "reason".
+exit_unless_outdated() {
+  reason="it was forced"
+  [ "$mode" = build ] || reason=$(status)
+  case $reason in
+  current) exit 0 ;;
+  restore)
+    remove "$image" && mv "$previous" "$image" || exit
+    status >/dev/null
+    say "restored $slug"
+    exit 0 ;;
+  esac
+}
+
+# Frees the name of the image, and keeps the last good one. If one is set aside already, the file
+# under the name may be the unfinished work of a killed build.
+set_image_aside() {
+  if [ ! -e "$image" ] || { [ -e "$previous" ] && ! is_recorded_image "$image"; }; then
+    remove "$image"
+  else
+    remove "$previous" && mv "$image" "$previous"
+  fi
+}
+
+# Image Customizer refuses to start where a killed build has left its root directory. Something may
+# still be mounted there, so the build directory is only renamed.
+set_killed_build_aside() (
+  set +f
+  dir=$images/.build/$slug
+  for entry in "$dir"/*imageroot; do
+    [ ! -d "$entry" ] || rmdir "$entry" 2>/dev/null || ! mv "$dir" "$dir.killed.$$" ||
+      say "$slug: a killed build has left $dir.killed.$$; delete it once nothing is mounted there"
+  done
+)
+
+# Prints "read STAMP|PATH" for each input that Image Customizer reads, and "unread STAMP|PATH" for
+# the others. The ctime is left out, because a container engine changes it to set an SELinux label.
+current_stamps() (
+  exec 2>/dev/null
+  stamp="%i $size_time $stat_mode|$stat_name" read="" unread=""
+  each_input list_for_stamp
+  [ -z "$read" ] || stat -L "$format" "read $stamp" $read
+  [ -z "$unread" ] || stat -L "$format" "unread $stamp" $unread
+)
+
+list_for_stamp() {
+  case $1 in source | generated | program) use=unread ;; *) use="read" ;; esac
+  if [ -d "$3" ]; then
+    printf "%s %s|%s\n" $use "$(stamps_of "$1" "$3" | cksum)" "$3"
+  elif [ $use = read ]; then
+    read=$read$3$IFS
+  else
+    unread=$unread$3$IFS
+  fi
+}
+
+give_to_user() {
+  for entry in $owned; do sudo -n chown -hR "$(id -u):$(id -g)" "$entry" 2>/dev/null; done
+}
+
+# Ends a build that has failed or was interrupted.
+fail() {
+  trap "" HUP INT TERM
+  give_to_user
+  remove "$image"
+  [ -n "$log" ] || [ ! -e "$previous" ] || printf "%s\n" "$slug: the last good image is $previous" >&2
+  exit "$1"
+}
+
+cksum </dev/null >/dev/null || exit # without it, changes would go unnoticed
+mkdir -p "$cell" "$images/.build" || exit # otherwise root would create them
+[ -e "$record" ] || : >"$record"          # by this, tailor render tells the image from the files of the user
+lock_cell
+lock_shared_directories
+make_copies || exit
+exit_unless_outdated
+[ -z "$arch" ] || check_arch "$slug" "$arch" "$runner" || exit
+check_digest "$slug" "$digest" "$configs" "$versioned" || exit
+[ -z "$log" ] || { : >"$log"; echo "building $slug"; }
+say "building $slug: $reason"
+stamps=$(current_stamps)
+described=$(describe_inputs)
+set_killed_build_aside
+set_image_aside || exit
+
+# From here on, a failure leaves no image. After a signal, both shells wait for PROGRAM to end.
+trap "fail 130" HUP INT TERM
+as_user "export TAILOR_IN_BUILD=1; { $program \"\$@\"$IFS} 4<&- 5<&- 6<&- 7>&- 8>&- 9>&-" "$@" </dev/null 3>&- ||
+  fail $?
+trap "" HUP INT TERM # the rest takes seconds, and the image has taken minutes
+check_digest "$slug" "$digest" "$configs" "$versioned" || fail 1 # another render may have come between
+give_to_user
+[ -z "$cache" ] || touch "$mark"
+[ -e "$image" ] || exit 0
+
+# If an input was written during the build, nobody knows what the image has. A line that no input
+# will ever match makes it out of date.
+written=$(first_difference "$stamps" "$(current_stamps)")
+case $written in "read "*)
+  say "$slug is out of date; this changed during the build: ${written#*|}"
+  described="$described${IFS}unsteady - ${written#*|}" ;;
+esac
+write_record "$described" || fail 1
+remove "$previous"
+seen=$(summary)
+[ -n "$written" ] || [ "$stamps" != "$(current_stamps)" ] || remember_summary 2>/dev/null
+exit 0

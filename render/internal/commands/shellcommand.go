@@ -1,0 +1,290 @@
+package commands
+
+import (
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"mvdan.cc/sh/v3/syntax"
+
+	"tailor/internal/ic"
+	"tailor/matrix"
+)
+
+// program is what tailor can tell about the shell command that starts Image Customizer, without running it. Its words
+// are kept as they were written, with their quotes and variables.
+type program struct {
+	// runner is the architecture as which Image Customizer runs, if the command names one. Otherwise it is onHost,
+	// inContainer or unknownRunner. See check_arch in the script.
+	runner string
+	// isLocal is true if Image Customizer sees the files of this machine, and seesWorkDir if it sees at least those at
+	// relative paths.
+	isLocal, seesWorkDir bool
+
+	effective     string   // the command without the flags that do not change the image
+	files         []string // the words that name Image Customizer or a wrapper for it
+	needed        string   // a word that must name a program, or the command will fail; may be ""
+	searchPath    string   // the value that the command gives to PATH, or ""
+	variables     []string // the names of the variables whose values can change the image
+	substitutions []string // the command substitutions whose output can
+}
+
+// Where Image Customizer runs, for a command that names no architecture.
+const (
+	onHost        = "host"
+	inContainer   = "container"
+	unknownRunner = "unknown" // a wrapper, a remote machine and a variable can give any architecture
+)
+
+var (
+	// launchers start the rest of the command on this machine, and in the same directory.
+	launchers = []string{"sudo", "doas", "env", "exec", "command", "nice", "ionice", "nohup", "time", "timeout", "flock"}
+	// interpreters run the file that follows them.
+	interpreters = []string{"sh", "bash", "dash", "zsh", "python", "python3", "perl"}
+	engines      = []string{"docker", "podman"}
+	// mountFlags and placeFlags belong to a container engine. They only say where, and as whom, a container runs.
+	mountFlags = []string{"-v", "--volume", "--mount"}
+	placeFlags = append([]string{"-w", "--workdir", "-u", "--user", "--name", "--label", "--cidfile"}, mountFlags...)
+	// placeVariables are likewise no part of an image. Neither is any variable that holds a directory.
+	placeVariables = []string{"PATH", "PWD", "HOME", "USER", "UID"}
+)
+
+// parseProgram examines a command. If that has several statements, only the last one gets the arguments of a call.
+func parseProgram(text string) program {
+	p := program{runner: unknownRunner, effective: text}
+	if file, err := syntax.NewParser().Parse(strings.NewReader(text), ""); err == nil && len(file.Stmts) > 0 {
+		p.findExpansions(text, file)
+		call, isAlone := lastCall(file)
+		p.dropNeutralFlags(text, call.Args)
+		p.classify(text, call, isAlone)
+	}
+	for _, arch := range matrix.Arches {
+		if strings.Contains(text, "linux/"+arch) || strings.Contains(text, "qemu-"+unameMachines[arch]) {
+			p.runner = arch
+			break
+		}
+	}
+	return p
+}
+
+// lastCall returns the last simple command of file, which may be empty, and whether it is the only one.
+func lastCall(file *syntax.File) (call *syntax.CallExpr, isAlone bool) {
+	last := file.Stmts[len(file.Stmts)-1].Cmd
+	isAlone = len(file.Stmts) == 1
+	for {
+		switch cmd := last.(type) {
+		case *syntax.CallExpr:
+			return cmd, isAlone
+		case *syntax.BinaryCmd:
+			last, isAlone = cmd.Y.Cmd, false
+		case *syntax.TimeClause:
+			if cmd.Stmt == nil {
+				return &syntax.CallExpr{}, false
+			}
+			last = cmd.Stmt.Cmd
+		default:
+			return &syntax.CallExpr{}, false
+		}
+	}
+}
+
+// textOf returns a node as the command text has it.
+func textOf(text string, n syntax.Node) string { return text[n.Pos().Offset():n.End().Offset()] }
+
+// programName returns the name of the program that a word names, without its directory and its quotes.
+func programName(word string) string { return strings.Trim(path.Base(word), `"'`) }
+
+// findExpansions sets variables and substitutions.
+func (p *program) findExpansions(text string, file *syntax.File) {
+	ignored := map[syntax.Node]bool{}
+	syntax.Walk(file, func(n syntax.Node) bool {
+		switch n := n.(type) {
+		case *syntax.CallExpr:
+			for i, word := range n.Args {
+				flag, _, isJoined := strings.Cut(textOf(text, word), "=")
+				isPlace := slices.Contains(placeFlags, flag) || neutralWords(flag) > 1
+				if isPlace && isJoined {
+					ignored[word] = true
+				} else if isPlace && i+1 < len(n.Args) {
+					ignored[n.Args[i+1]] = true
+				}
+			}
+		case *syntax.ParamExp:
+			if n.Param != nil && syntax.ValidName(n.Param.Value) && !slices.Contains(placeVariables, n.Param.Value) &&
+				!slices.Contains(p.variables, n.Param.Value) {
+				p.variables = append(p.variables, n.Param.Value)
+			}
+		case *syntax.CmdSubst:
+			inner := strings.Trim(textOf(text, n), "$()` ")
+			if name, _, _ := strings.Cut(inner, " "); name != "pwd" && name != "id" {
+				p.substitutions = append(p.substitutions, "$("+inner+")")
+			}
+			return false
+		}
+		return n == nil || !ignored[n]
+	})
+}
+
+// dropNeutralFlags sets effective. words are those of the command that gets the arguments.
+func (p *program) dropNeutralFlags(text string, words []*syntax.Word) {
+	var kept strings.Builder
+	done := uint(0) // the offset up to which text has been handled
+	for i := 1; i < len(words); i++ {
+		if count := neutralWords(textOf(text, words[i])); count > 0 && i+count <= len(words) {
+			kept.WriteString(text[done:words[i-1].End().Offset()])
+			i += count - 1
+			done = words[i].End().Offset()
+		}
+	}
+	p.effective = kept.String() + text[done:]
+}
+
+// classify finds out what call starts. isAlone is false if other commands precede it, which may change the directory or
+// the environment.
+func (p *program) classify(text string, call *syntax.CallExpr, isAlone bool) {
+	var words []string
+	for _, assignment := range call.Assigns {
+		words = append(words, textOf(text, assignment))
+	}
+	for _, word := range call.Args {
+		words = append(words, textOf(text, word))
+	}
+	start := p.skipLaunchers(words)
+	if start == len(words) {
+		return
+	}
+	prefix, words := words[:start], words[start:]
+	switch name := programName(words[0]); {
+	case name == ic.Program:
+		p.files = words[:1]
+		if isAlone {
+			p.runner = onHost
+			p.isLocal, p.seesWorkDir = true, true
+		}
+	case slices.Contains(engines, name):
+		if isAlone && len(words) > 1 && words[1] == "run" && !strings.Contains(strings.Join(prefix, " "), "DOCKER_") {
+			p.classifyContainer(words[2:])
+		}
+	case name != "ssh":
+		p.files = wrapperFiles(words)
+	}
+	if isAlone {
+		p.needed = p.neededWord(prefix, words)
+	}
+}
+
+// neededWord returns the one of words that must name an existing file, or "". prefix has the launchers before them.
+// sudo has a PATH of its own, so it may find a wrapper that tailor does not.
+func (p *program) neededWord(prefix, words []string) string {
+	hasSudo := slices.ContainsFunc(prefix, func(word string) bool { return programName(word) == "sudo" })
+	switch {
+	case slices.Contains(interpreters, programName(words[0])) && len(p.files) > 0:
+		return p.files[0]
+	case p.isLocal || !hasSudo || strings.Contains(words[0], "/"):
+		return words[0]
+	}
+	return ""
+}
+
+// skipLaunchers returns the index of the first word that is not a launcher, one of its arguments or an assignment, and
+// sets searchPath. It returns len(words) if a launcher changes the directory or starts a login shell.
+func (p *program) skipLaunchers(words []string) int {
+	for i := 0; i < len(words); i++ {
+		word := words[i]
+		name, value, isAssignment := strings.Cut(word, "=")
+		switch {
+		case slices.Contains([]string{"-C", "-D", "--chdir", "-i", "--login", "-s", "-S"}, name):
+			return len(words)
+		case isAssignment && name == "PATH":
+			p.searchPath = value
+		case word == "-u" || word == "-g" || word == "flock": // each has an operand
+			i++
+		case isAssignment || strings.ContainsAny(word[:1], "-0123456789") || slices.Contains(launchers, programName(word)):
+		default:
+			return i
+		}
+	}
+	return len(words)
+}
+
+// classifyContainer examines the words after `docker run`. A second mount may supply files that this machine has at
+// another path.
+func (p *program) classifyContainer(words []string) {
+	mounts := 0
+	for i, word := range words {
+		flag, _, _ := strings.Cut(word, "=")
+		if slices.Contains(mountFlags, flag) && !strings.Contains(strings.Join(words[i:min(i+2, len(words))], " "), "/dev:") {
+			mounts++
+		}
+	}
+	p.seesWorkDir = mounts <= 1
+	plain := strings.NewReplacer("$PWD", "", "${PWD}", "", "$(pwd)", "", "`pwd`", "").Replace(strings.Join(words, " "))
+	if !strings.ContainsAny(plain, "$`") && !strings.Contains(plain, "--platform") && !strings.Contains(plain, "--arch") {
+		p.runner = inContainer
+	}
+}
+
+// wrapperFiles returns the words that may name the wrapper which words start, and Image Customizer. It leaves out a
+// tool on the PATH that has operands, such as `nerdctl run`, because a new version of that changes no image.
+func wrapperFiles(words []string) (files []string) {
+	operands := slices.DeleteFunc(slices.Clone(words[1:]), func(word string) bool { return word[0] == '-' })
+	switch {
+	case slices.Contains(interpreters, programName(words[0])):
+		// After other flags, the operand may be a command, a module or the name of an option.
+		hasOtherFlag := slices.ContainsFunc(words, func(w string) bool { return w[0] == '-' && strings.Trim(w, "-eux") != "" })
+		if len(operands) > 0 && (operands[0] == words[1] || !hasOtherFlag) {
+			files = append(files, operands[0])
+		}
+	case len(operands) == 0 || strings.Contains(words[0], "/"):
+		files = append(files, words[0])
+	}
+	for _, word := range operands {
+		if programName(word) == ic.Program && !slices.Contains(files, word) {
+			files = append(files, word)
+		}
+	}
+	return slices.DeleteFunc(files, func(word string) bool { // a check must not run anything
+		return strings.Contains(word, "$(") || strings.Contains(word, "`")
+	})
+}
+
+// expandWord returns the value of a word that has at most quotes, plain variables and a leading `~`.
+func expandWord(word string) string {
+	if strings.HasPrefix(word, "~/") {
+		word = "$HOME" + word[1:]
+	}
+	return os.ExpandEnv(strings.NewReplacer(`"`, "", "'", "").Replace(word))
+}
+
+// find returns the path of the file that a word of p names, in the same way as add_program in the script. The file may
+// not exist.
+func (p program) find(word string) string {
+	name := expandWord(word)
+	if strings.Contains(name, "/") {
+		return name
+	}
+	dirs := expandWord("$PATH")
+	if p.searchPath != "" {
+		dirs = expandWord(p.searchPath)
+	}
+	for _, dir := range filepath.SplitList(dirs + ":/usr/local/sbin:/usr/local/bin:/usr/sbin") {
+		if exists(filepath.Join(dir, name)) {
+			return filepath.Join(dir, name)
+		}
+	}
+	return name
+}
+
+// MissingProgram returns the name of the program that the calls of l start after launchers such as sudo, if it
+// certainly does not exist. Otherwise it returns "". It leaves the first word of the command to the shell, because that
+// may be a builtin.
+func MissingProgram(l *List) string {
+	p := l.program
+	isPlain := !strings.ContainsAny(p.needed+p.searchPath, "$`\\*?")
+	if p.needed == "" || p.needed == strings.Fields(l.options.Program)[0] || !isPlain || !isMissing(p.find(p.needed)) {
+		return ""
+	}
+	return expandWord(p.needed)
+}
