@@ -145,7 +145,7 @@ func (s *run) options() engine.Options {
 	o := engine.Options{
 		Workspace: s.flagArg("manifest"), Names: s.posArgs, Cells: s.flagArgs("cell"), Select: s.flagArgs("select"),
 		ChangedSince: s.flagArg("changed-since"), Shard: s.flagArg("shard"), Strict: s.isOn("strict"),
-		Origin: s.line.command.Span, Progress: &s.status.progress, Set: s.flagArgs("set"),
+		Origin: s.line.command.Span, Progress: &s.status.progress, Set: s.flagArgs("set"), Alert: s.printNote,
 	}
 	if !s.isOn("quiet") {
 		o.Notify = s.printNote

@@ -90,7 +90,7 @@ func (t tracer) add(m mention) *searchResult {
 	if got == nil {
 		got = t.find(t.img, request{m.kind, t.dir, m.value}, m.label())
 	}
-	if len(got.assets)+len(got.untracked) > 0 {
+	if len(got.assets)+len(got.untracked)+len(got.openPlaces) > 0 {
 		t.results = append(t.results, got)
 	}
 	if len(got.digestAssets) > 0 && !t.skipDigest {

@@ -41,6 +41,16 @@ func (c *Config) Untracked() []Untracked {
 	return c.inputs.untracked
 }
 
+// OpenPlaces returns the bundle paths at which a build would also read files that are not in the bundle: the
+// directories that the config names, and the missing files that a script looks for. The result is empty without
+// [Options.ForBuild].
+func (c *Config) OpenPlaces() []string {
+	if c.inputs == nil {
+		return nil
+	}
+	return c.inputs.openPlaces
+}
+
 // noteUntracked records the files that r names and that can change without changing the digest: generated ones, and
 // those outside the bundle. See [Untracked]. name is the bundle path of r.
 func (s *search) noteUntracked(r request, name string) {
@@ -54,6 +64,10 @@ func (s *search) noteUntracked(r request, name string) {
 	}
 	if !path.IsAbs(r.value) && !s.img.isWithin(name) {
 		s.noteGeneratedFiles(r, name)
+	}
+	isDir := slices.Contains(s.named, name+"/")
+	if r.kind.isCopied() && r.kind.isDeclared() && (isDir || s.missing) && fs.ValidPath(name) {
+		s.openPlaces = append(s.openPlaces, name)
 	}
 }
 

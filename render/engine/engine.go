@@ -52,6 +52,9 @@ type Options struct {
 	Progress *Progress
 	// Notify, if set, receives informational messages, such as that the call is waiting for another one.
 	Notify func(remark string)
+	// Alert, if set, receives in place of Notify the messages that even a quiet run should show: which build the call is
+	// waiting for, and which files a build has left.
+	Alert func(remark string)
 	// Set overrides params of the workspace. Each is `NAME=VALUE`. [Export] and the calls that change sources refuse it.
 	Set []render.Arg
 }

@@ -344,6 +344,7 @@ func TestBuildInterrupt(t *testing.T) {
 	}
 	for _, signal := range []string{"INT", "TERM"} {
 		b := newRules(t, "sh")
+		b.put("gateway/agent", "")
 		b.setenv("HOOK", "kill -"+signal+" $(cat pid); sleep 600")
 		printed := b.run(`setsid -w sh -c 'echo $$ >pid; exec tailor build'; echo "exit $?"; ls artifacts`)
 		if !strings.HasSuffix(printed, "unfinished images were removed\nexit 130\n") {

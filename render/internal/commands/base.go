@@ -31,7 +31,7 @@ func (c *callBuilder) addBaseFlags() {
 				"remove `base`, or remove `operation` to customize that base")
 		}
 	case file != nil:
-		c.setBase(input{baseInput, file.value, argPath(file.value)}, file.at)
+		c.setBase(flagInput(baseInput, file.value), file.at)
 		c.bases.add(file.value, c.Cell.Arch, &yamltree.Node{Span: file.at.Span})
 	case c.findExtraFlag(ic.FlagImage) != nil:
 		c.addImageCache(yamltree.NewString(c.findExtraFlag(ic.FlagImage).value, yamltree.Plain,

@@ -1,6 +1,7 @@
 package commands
 
 import (
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -20,9 +21,31 @@ type extraFlag struct {
 
 func (f extraFlag) setsBaseImage() bool { return f.name == ic.FlagImageFile || f.name == ic.FlagImage }
 
-// effectiveWords returns the words of f that can change the image.
+// inputPaths returns the files and directories that f tells Image Customizer to read.
+func (f extraFlag) inputPaths() (names []string) {
+	switch f.name {
+	case ic.FlagImageFile, ic.FlagToolsDir:
+		return []string{f.value}
+	case ic.FlagRPMSource:
+		for name := range strings.SplitSeq(strings.ReplaceAll(f.value, `\,`, "\x00"), ",") {
+			names = append(names, strings.ReplaceAll(name, "\x00", ","))
+		}
+	}
+	return names
+}
+
+// effectiveWords returns the words of f that can change the image. Where its inputs are does not matter if they exist
+// here, because the record then has their content.
 func (f extraFlag) effectiveWords() []string {
-	return f.words[min(neutralWords(f.words[0]), len(f.words)):]
+	names := f.inputPaths()
+	if len(names) == 0 || len(f.words) > 2 || slices.ContainsFunc(names, func(name string) bool { return !exists(name) }) {
+		return f.words[min(neutralWords(f.words[0]), len(f.words)):]
+	}
+	words := []string{f.name}
+	for _, name := range names {
+		words = append(words, filepath.Base(name))
+	}
+	return words
 }
 
 // neutralWords returns how many words, starting with word, make up a flag that does not change the image. That is 0

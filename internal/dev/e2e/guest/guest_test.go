@@ -56,7 +56,7 @@ func TestWholeImages(t *testing.T) {
 		}
 	}
 	// job.sh has checked that the images are the old ones, to the byte.
-	if undone := read(t, seen+"/undone"); !regexp.MustCompile(`^restored .*core.*\ncurrent .*app.*\n$`).Match(undone) {
+	if undone := read(t, seen+"/undone"); !regexp.MustCompile(`^current .*app.*\nrestored .*core.*\n$`).Match(undone) {
 		t.Errorf("after a failed build is undone, tailor prints:\n%s", undone)
 	}
 	if diff := cmp.Diff(files(t, seen+"/beside"), files(t, seen+"/neighbour/"+core)); diff != "" {

@@ -45,6 +45,7 @@ expand() {
 #   rpms, tools    an RPM source of the cell, or the tools directory
 #   source, copy   a generated path, and its copy among the configs
 #   generated      a generated path that has no copy
+#   stray          a file that the user has put among the configs
 #   file           any other path
 add_input() { inputs=$inputs$1$IFS$2$IFS$3$IFS${4:--}$IFS; }
 
@@ -68,7 +69,7 @@ add_program() {
     dirs=${dirs#*:}
   done
   [ -f "$file" ] || return 0
-  add_input program "$1" "$file"
+  add_input program "${file##*/}" "$file"
   has_program=yes
 }
 

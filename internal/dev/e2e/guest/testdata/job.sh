@@ -90,6 +90,8 @@ tailor build --set version=1.2.3 && false
 [[ ! -e artifacts/core-1.2.3.raw ]]
 sed -i 's/exit 1/echo asleep$((1)); \/bin\/busybox sleep 600/' core/image.yaml
 script -qec "bash -c '$(declare -f terminate); terminate'" /dev/null </dev/null
+grep -qs imagecustomizer /proc/[0-9]*/comm && false
+sudo losetup --detach-all # Image Customizer leaves its loop device after a signal
 cp /tmp/image.yaml core/image.yaml
 tailor build --set version=1.2.3 | tee "$seen/undone"
 sha256sum --check /tmp/good
