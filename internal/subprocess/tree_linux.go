@@ -1,6 +1,7 @@
 package subprocess
 
 import (
+	"bytes"
 	"os"
 	"strconv"
 	"strings"
@@ -17,7 +18,8 @@ func parentsOfProcesses() map[int]int {
 		}
 		text, _ := os.ReadFile("/proc/" + e.Name() + "/stat") // the process may have ended
 		// The line is "PID (NAME) STATE PARENT ...", and NAME may have any character.
-		if fields := strings.Fields(string(text[strings.LastIndexByte(string(text), ')')+1:])); len(fields) > 1 {
+		afterName := text[bytes.LastIndexByte(text, ')')+1:]
+		if fields := strings.Fields(string(afterName)); len(fields) > 1 {
 			parents[pid], _ = strconv.Atoi(fields[1])
 		}
 	}

@@ -95,12 +95,17 @@ func (f *finder) diagnose(got *searchResult, m mention) []diag.Diagnostic {
 		case p.included && !f.warnsOfBadCopy(p.code):
 		case p.included || f.copiesAssets() && got.kind.isCopied() && p.code != render.CodeUncounted:
 			out = append(out, m.warning(p.code, p.message(), p.help))
-		case f.o.ForBuild && (path.IsAbs(p.shown) || p.isOutside() && !got.kind.isCopied()): // the build handles it
-		case got.kind.isDeclared():
+		case got.kind.isDeclared() && !f.buildTracks(p, got.kind):
 			out = append(out, m.warning(render.CodeUncounted, p.notInDigestMessage(), p.help))
 		}
 	}
 	return out
+}
+
+// buildTracks reports whether the coming build compares the file of p itself. A copied kind of file at a relative path
+// outside the bundle does not count, because the config would look for it beside the output directory.
+func (f *finder) buildTracks(p problem, kind requestKind) bool {
+	return f.o.ForBuild && (path.IsAbs(p.shown) || p.isOutside() && !kind.isCopied())
 }
 
 // warnsOfBadCopy reports whether to warn of a file whose copy is not what the image needs. A build copies generated

@@ -71,17 +71,20 @@ func (c *Changes) AffectedConfigs() (names []string) {
 		}
 	}
 	for _, ch := range c.nextFiles {
-		isAffected := false
-		switch {
-		case ch.config != nil:
-			hasNewDigest := ch.recorded != nil && ch.recorded.hasOtherDigest
-			isAffected = changed[ch.Path] || hasNewDigest || losesGenerated || changed.hasAny(ch.config.Named)
-		case ch.prevEntry != nil && ch.prevEntry.ConfigEntry != nil:
-			isAffected = changed.hasAny(ch.prevEntry.Assets)
-		}
-		if isAffected {
+		if ch.isAffectedBy(changed) || losesGenerated && ch.config != nil {
 			names = append(names, filepath.Join(c.want.Dir, ch.Path))
 		}
 	}
 	return names
+}
+
+// isAffectedBy reports whether ch is a config that gets another digest, or that is or names one of the changed files.
+func (ch *Change) isAffectedBy(changed pathSet) bool {
+	switch {
+	case ch.config != nil:
+		return changed[ch.Path] || ch.recorded != nil && ch.recorded.hasOtherDigest || changed.hasAny(ch.config.Named)
+	case ch.prevEntry != nil && ch.prevEntry.ConfigEntry != nil:
+		return changed.hasAny(ch.prevEntry.Assets)
+	}
+	return false
 }

@@ -63,7 +63,7 @@ func TestBuildAfterRoot(t *testing.T) {
 	if out, code := build(user, "--ic", "sh ic 1"); code != exitOK {
 		t.Fatal(out)
 	}
-	_ = os.RemoveAll(filepath.Join(dir, "artifacts/.logs"))
+	_ = os.RemoveAll(filepath.Join(dir, "artifacts", ".logs"))
 	if out, code := build(nil, "--ic", "sh ic 2"); code != exitOK {
 		t.Fatal(out)
 	}

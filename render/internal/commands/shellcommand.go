@@ -102,14 +102,8 @@ func (p *program) findExpansions(text string, file *syntax.File) {
 	syntax.Walk(file, func(n syntax.Node) bool {
 		switch n := n.(type) {
 		case *syntax.CallExpr:
-			for i, word := range n.Args {
-				flag, _, isJoined := strings.Cut(textOf(text, word), "=")
-				isPlace := slices.Contains(placeFlags, flag) || neutralWords(flag) > 1
-				if isPlace && isJoined {
-					ignored[word] = true
-				} else if isPlace && i+1 < len(n.Args) {
-					ignored[n.Args[i+1]] = true
-				}
+			for _, word := range neutralValues(text, n.Args) {
+				ignored[word] = true
 			}
 		case *syntax.ParamExp:
 			if n.Param != nil && syntax.ValidName(n.Param.Value) && !slices.Contains(placeVariables, n.Param.Value) &&
@@ -125,6 +119,20 @@ func (p *program) findExpansions(text string, file *syntax.File) {
 		}
 		return n == nil || !ignored[n]
 	})
+}
+
+// neutralValues returns those of words that hold the value of a flag which does not change the image.
+func neutralValues(text string, words []*syntax.Word) (values []*syntax.Word) {
+	for i, word := range words {
+		switch flag, _, isJoined := strings.Cut(textOf(text, word), "="); {
+		case !slices.Contains(placeFlags, flag) && neutralWords(flag) < 2:
+		case isJoined:
+			values = append(values, word)
+		case i+1 < len(words):
+			values = append(values, words[i+1])
+		}
+	}
+	return values
 }
 
 // dropNeutralFlags sets effective. words are those of the command that gets the arguments.

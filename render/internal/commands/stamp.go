@@ -43,7 +43,7 @@ func (cache stampCache) inputStamp(c Call, program string) string {
 
 // stamp returns a stamp of the files and the variables of p.
 func (p program) stamp() string {
-	var parts []string
+	parts := make([]string, 0, len(p.files)+len(p.variables))
 	for _, word := range p.files {
 		parts = append(parts, stampOf(p.find(word)))
 	}
