@@ -94,7 +94,7 @@ const (
 	CodeBaseArch       diag.Code = "T0865" // warning: a base that may have another architecture than its cell
 	CodeNoProgram      diag.Code = "T0708" // a program that cannot be started; a warning in a dry run
 	CodeMissingInput   diag.Code = "T0711" // a file that a build needs does not exist; can be a warning
-	CodeUnsteadyInput  diag.Code = "T0712" // warning: an input that was written while the image was built
+	CodeRewrittenInput diag.Code = "T0712" // warning: an input that was written while the image was built
 	CodeLateFiles      diag.Code = "T0866" // warning: generated files that a build cannot find
 
 	// CodeRead is a file or directory that cannot be read.
@@ -112,7 +112,7 @@ var Warnings = append([]diag.Code{
 	CodeNoFile, CodeScriptOutside, CodeBaseConfig, CodeWholeDirectory, CodePointer, CodeSetID, CodeUncounted,
 	CodeNotReplaced, CodeNoCell, CodeUnfinished, CodeNoParent, CodeParentLeftOut, CodeSharedOutput,
 	CodeNamesake, CodeConflictMarker, CodeBaseArch, CodeLateFiles, CodeSecondDisk, CodeUndone, CodeIgnoredInclude,
-	CodeNoProgram, CodeMissingInput, CodeUnsteadyInput,
+	CodeNoProgram, CodeMissingInput, CodeRewrittenInput,
 	keycheck.CodeKey, keycheck.CodeValue, keycheck.CodeShape,
 	CodeAssetOutside, CodeAssetTooLarge, CodeAssetIrregular, CodeEdited, CodeEditedStale, CodeUnspelt, checks.CodeIdle,
 }, slices.Concat(fragments.Warnings, mistakeWarnings)...)

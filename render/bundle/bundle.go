@@ -20,6 +20,7 @@ import (
 	"path/filepath"
 
 	"tailor/internal/diag"
+	"tailor/internal/layout"
 	"tailor/internal/packed"
 	"tailor/internal/source"
 	"tailor/internal/view"
@@ -98,8 +99,13 @@ type Bundle struct {
 	// InPlace is true if the output directory is Dir, as with `-o .`. Assets then need no copying.
 	InPlace bool
 
-	root view.Root
+	root   view.Root
+	listed map[string][]string // the entries of `assets:` as globs from the root, by the name of the image
 }
+
+// Lists reports whether `assets:` of an image covers the bundle path name. The image need not be selected. Such files
+// belong to every config of the image, so [Config.Named] does not repeat them.
+func (b *Bundle) Lists(image, name string) bool { return layout.Covers(b.listed[image], name) }
 
 // PathStart is a prefix of paths that an image may read.
 type PathStart struct {
@@ -118,7 +124,7 @@ type Config struct {
 	Path string
 	// Text is the rendered config. It is nil with [Options.Packed] or [Options.CheckOnly].
 	Text []byte
-	// Named are the files and directories that the config names or that its image lists. Directories end in a slash.
+	// Named are the files and directories that the config names. Directories end in a slash.
 	Named []string
 	// Assets are the files in Named, sorted by path.
 	Assets []*Asset

@@ -102,8 +102,8 @@ func (f *finder) diagnose(got *searchResult, m mention) []diag.Diagnostic {
 	return out
 }
 
-// buildTracks reports whether the coming build compares the file of p itself. A copied kind of file at a relative path
-// outside the bundle does not count, because the config would look for it beside the output directory.
+// buildTracks reports whether the coming build compares the file of p itself. That is false for a file to copy at a
+// relative path outside the bundle, because the config would look for it beside the output directory.
 func (f *finder) buildTracks(p problem, kind requestKind) bool {
 	return f.o.ForBuild && (path.IsAbs(p.shown) || p.isOutside() && !kind.isCopied())
 }

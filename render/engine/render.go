@@ -3,6 +3,7 @@ package engine
 import (
 	"cmp"
 	"context"
+	"errors"
 	"io"
 	"strconv"
 
@@ -87,6 +88,10 @@ func Render(ctx context.Context, o Options, options RenderOptions) (*Rendered, D
 		r.noteUnabsorbedEdits,
 		r.writeDepfile,
 	)
+	if errors.Is(err, errWaited) {
+		r.cleanUp()
+		return Render(ctx, o, options)
+	}
 	return finish(r, r.rendered, err)
 }
 

@@ -10,17 +10,36 @@ import (
 
 // This file finds the configs whose images a change of files affects, whether or not their cells are selected.
 
-// pathSet holds paths of files, and the directories that contain them.
-type pathSet map[string]bool
-
-func (s pathSet) add(name string) {
-	s[name] = true
-	addParentDirs(s, name)
+// changedFiles is a set of files that will be written or removed.
+type changedFiles struct {
+	bundle   *bundle.Bundle
+	names    []string
+	withDirs map[string]bool // names, and the directories that contain them
+	byImage  map[string]bool // caches whether an image lists one of names under `assets:`
 }
 
-// hasAny reports whether s has one of named, the files and directories of a config.
-func (s pathSet) hasAny(named []string) bool {
-	return len(s) > 0 && slices.ContainsFunc(named, func(name string) bool { return s[strings.TrimSuffix(name, "/")] })
+// changedFiles returns the files for which isChanged is true.
+func (c *Changes) changedFiles(isChanged func(*Change) bool) changedFiles {
+	s := changedFiles{bundle: c.want.Bundle, withDirs: map[string]bool{}, byImage: map[string]bool{}}
+	for _, ch := range c.Files {
+		if isChanged(ch) {
+			s.names = append(s.names, ch.Path)
+			s.withDirs[ch.Path] = true
+			addParentDirs(s.withDirs, ch.Path)
+		}
+	}
+	return s
+}
+
+// reach reports whether one of the files belongs to a config of image that names the files and directories named.
+func (s changedFiles) reach(image string, named []string) bool {
+	isListed, known := s.byImage[image]
+	if !known {
+		isListed = slices.ContainsFunc(s.names, func(name string) bool { return s.bundle.Lists(image, name) })
+		s.byImage[image] = isListed
+	}
+	isChanged := func(name string) bool { return s.withDirs[strings.TrimSuffix(name, "/")] }
+	return isListed || slices.ContainsFunc(named, isChanged)
 }
 
 // clearOutdatedDigests clears the digest of each config that is only kept, if one of its files is about to change. No
@@ -29,14 +48,9 @@ func (c *comparison) clearOutdatedDigests() {
 	if c.committed || len(c.nextFiles) == 0 { // so far, it has only the entries that are kept
 		return
 	}
-	changed := pathSet{}
-	for _, ch := range c.Files {
-		if ch.changesDigests() {
-			changed.add(ch.Path)
-		}
-	}
+	changed := c.changedFiles((*Change).changesDigests)
 	for _, kept := range c.nextFiles {
-		if e := kept.prevEntry; e.ConfigEntry != nil && changed.hasAny(e.Assets) {
+		if e := kept.prevEntry; e.ConfigEntry != nil && changed.reach(e.Image, e.Assets) {
 			e.Digest = ""
 		}
 	}
@@ -47,7 +61,7 @@ func (ch *Change) changesDigests() bool {
 	switch {
 	case ch.prevEntry != nil:
 		return ch.Status == Stale && !ch.prevEntry.Generated && ch.prevEntry.Kind != bundle.KindLink
-	case ch.asset != nil && ch.asset.Optional:
+	case ch.asset != nil && ch.asset.Optional, ch.config != nil && ch.recorded == nil:
 		return false
 	case ch.modeOnly:
 		return (ch.oldInfo.Mode()^ch.asset.Mode)&(setID|0o100) != 0
@@ -58,13 +72,9 @@ func (ch *Change) changesDigests() bool {
 // AffectedConfigs returns the configs in the directory for which Apply would change the text, the digest or one of the
 // files that they name. A build that reads one of them must end first. The paths start with [Want.Dir].
 func (c *Changes) AffectedConfigs() (names []string) {
-	changed := pathSet{}
+	changed := c.changedFiles(func(ch *Change) bool { return ch.Status != Unchanged && ch.Status != EditedStale })
 	losesGenerated := false // the wanted configs no longer say which of them named such a file
 	for _, ch := range c.Files {
-		if ch.Status == Unchanged || ch.Status == EditedStale {
-			continue
-		}
-		changed.add(ch.Path)
 		losesGenerated = losesGenerated || ch.Status == Stale && ch.prevEntry.Generated
 		if ch.Status == Stale && ch.prevEntry.Kind == bundle.KindConfig {
 			names = append(names, filepath.Join(c.want.Dir, ch.Path))
@@ -79,12 +89,13 @@ func (c *Changes) AffectedConfigs() (names []string) {
 }
 
 // isAffectedBy reports whether ch is a config that gets another digest, or that is or names one of the changed files.
-func (ch *Change) isAffectedBy(changed pathSet) bool {
+func (ch *Change) isAffectedBy(changed changedFiles) bool {
 	switch {
 	case ch.config != nil:
-		return changed[ch.Path] || ch.recorded != nil && ch.recorded.hasOtherDigest || changed.hasAny(ch.config.Named)
+		hasNewDigest := ch.recorded != nil && ch.recorded.hasOtherDigest
+		return hasNewDigest || changed.withDirs[ch.Path] || changed.reach(ch.Image, ch.config.Named)
 	case ch.prevEntry != nil && ch.prevEntry.ConfigEntry != nil:
-		return changed.hasAny(ch.prevEntry.Assets)
+		return changed.reach(ch.prevEntry.Image, ch.prevEntry.Assets)
 	}
 	return false
 }

@@ -98,14 +98,14 @@ func (b *builder) writeError(name string, err error) diag.Diagnostic {
 	cause, help := diag.Cause(err), diag.WriteHelp(err)
 	if errors.Is(err, fs.ErrPermission) && belongsToRoot(name) {
 		cause = "it belongs to root"
-		help = "run `sudo chown -R \"$(id -u)\" " + shell.Join(b.reclaimed(name)) + "`, and run tailor itself without sudo"
+		help = "run `sudo chown -R \"$(id -u)\" " + shell.Join(b.pathsToOwn(name)) + "`, and run tailor itself without sudo"
 	}
 	return diag.New(output.CodeWrite, source.NewOutputPath(name).Whole(), "cannot write `"+name+"`: "+cause, help)
 }
 
-// reclaimed returns what the user must take back from root in order to write name: the logs and the records, if name is
+// pathsToOwn returns what must belong to the user before name can be written: the logs and the records, if name is
 // among them. The build directories are left out, because something may be mounted there.
-func (b *builder) reclaimed(name string) []string {
+func (b *builder) pathsToOwn(name string) []string {
 	dirs := []string{filepath.Join(b.Images, layout.BuildLogs), filepath.Join(b.Images, layout.BuildRecords)}
 	dirs = slices.DeleteFunc(dirs, func(dir string) bool { return !relpath.IsDir(dir) })
 	if slices.ContainsFunc(dirs, func(dir string) bool { return relpath.IsWithin(name, dir) }) {

@@ -34,11 +34,11 @@ func (f extraFlag) inputPaths() (names []string) {
 	return names
 }
 
-// effectiveWords returns the words of f that can change the image. Where its inputs are does not matter if they exist
-// here, because the record then has their content.
+// effectiveWords returns the words of f that can change the image. The directories of its inputs are left out,
+// because the record has the content of each input, or its whole path if it does not exist on this machine.
 func (f extraFlag) effectiveWords() []string {
 	names := f.inputPaths()
-	if len(names) == 0 || len(f.words) > 2 || slices.ContainsFunc(names, func(name string) bool { return !exists(name) }) {
+	if len(names) == 0 || len(f.words) > 2 {
 		return f.words[min(neutralWords(f.words[0]), len(f.words)):]
 	}
 	words := []string{f.name}

@@ -23,9 +23,12 @@ endef
 export tailor_script = $(if $(filter $@,$(tailor.slugs)),$(value tailor.script))
 
 # The recipe of an image is empty while the image is current, so that make -n and make -q are right.
-# Before make 4.4, $(shell) gets no exported variables, so the check passes the script line by line.
+# Before make 4.4, $(shell) gets no exported variables, so the check passes the script line by line,
+# and exports the variables of the command itself, unless they come from the environment.
 tailor.lines := '$(subst $(tailor.newline),' ',$(value tailor.script))'
-tailor.check = $(shell set -- check $(tailor.$@); eval "$$(printf '%s\n' $(tailor.lines))")
+tailor.export = $(if $(filter-out environment undefined,$(origin $1)),export $1='$(subst ','\'',$($1))';)
+tailor.exports = $(foreach name,$(tailor.variables),$(call tailor.export,$(name)))
+tailor.check = $(shell $(tailor.exports) set -- check $(tailor.$@); eval "$$(printf '%s\n' $(tailor.lines))")
 tailor.run = @set -- $1 $(tailor.$@); eval "unset tailor_script; $$tailor_script"
 tailor.always = $(findstring B,$(filter-out --% -I%,$(filter -%,$(MFLAGS))))
 tailor.update = $(if $(subst <current>,,<$(tailor.check)>),$(call tailor.run,update))
@@ -51,6 +54,7 @@ func (l *List) printMake(w io.Writer) {
 	escapeText := strings.NewReplacer("$", "$$", "#", "$(tailor.hash)").Replace
 	const continuation = " \\\n  "
 	fmt.Fprintf(w, "%s\n\ndefine tailor.script\n%sendef\n%s", header, script(), makeRecipe)
+	fmt.Fprintf(w, "tailor.variables += %s\n", strings.Join(append([]string{"PATH"}, l.program.variables...), " "))
 	fmt.Fprintf(w, "\n.PHONY: %s %s\n%[1]s: %[2]s\n", allTarget, strings.Join(matrix.Arches, " "))
 	for _, arch := range matrix.Arches {
 		fmt.Fprintf(w, "%s:%s\n", arch, l.slugsOf(arch, continuation))

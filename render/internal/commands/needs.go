@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"tailor/internal/diag"
+	"tailor/internal/ic"
 	"tailor/internal/relpath"
 	"tailor/internal/shell"
 	"tailor/render"
@@ -31,8 +32,9 @@ func (c *callBuilder) need(n need) {
 }
 
 // CheckInputs reports the missing inputs of the calls, except those that one of the calls creates. Such an input is an
-// error if the build will certainly fail, and otherwise a warning, as it always is in a dry run. isRemoved reports
-// whether the coming render deletes a file in the output directory.
+// error if the build will certainly fail, and otherwise a warning, as it always is in a dry run, and if the
+// workspace has turned the code off. isRemoved reports whether the coming render deletes a file in the output
+// directory.
 func CheckInputs(l *List, isDryRun bool, isRemoved func(name string) bool, report *diag.Report) {
 	var created []string
 	for _, c := range l.Calls {
@@ -51,7 +53,7 @@ func CheckInputs(l *List, isDryRun bool, isRemoved func(name string) bool, repor
 			}
 			reported[n.path] = true
 			d := l.missingInputError(c, n)
-			if isDryRun {
+			if isDryRun || report.Off[d.Code] {
 				d.Severity = diag.Warning
 			}
 			report.AddIn(c.Slug, d)
@@ -97,7 +99,9 @@ func (l *List) missingInputError(c Call, n need) diag.Diagnostic {
 	case !n.isRequired:
 		d.Severity = diag.Warning
 		d.Notes = []string{"the image is built without it"}
-	case l.program.isLocal || l.program.seesWorkDir && !filepath.IsAbs(n.path):
+	case l.program.isLocal && filepath.IsAbs(n.path):
+		d.Notes = []string{"if your `" + ic.Program + "` is a wrapper that sees this path, turn off " + string(d.Code)}
+	case l.program.seesWorkDir && !filepath.IsAbs(n.path):
 	case l.lastBuildHad(c, n.name):
 		d.Notes = []string{"the last build had it; if your command now supplies it, run `rm " +
 			shell.Quote(l.lastRecord(c)) + "`"}

@@ -60,7 +60,7 @@ func (l *List) lastBuildHad(c Call, name string) bool {
 	text, _ := os.ReadFile(l.lastRecord(c)) // there may have been no build
 	for line := range strings.SplitSeq(string(text), "\n") {
 		const columns = 3 // the heading, the value and the name
-		if fields := strings.SplitN(line, " ", columns); len(fields) == columns &&
+		if fields := strings.SplitN(line, " ", columns); len(fields) == columns && fields[0] != "absent" &&
 			(fields[2] == name || strings.HasPrefix(fields[2], name+"/")) {
 			return true
 		}

@@ -1,9 +1,8 @@
 package commands
 
 import (
-	"os"
 	"path"
-	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -28,7 +27,7 @@ type program struct {
 	needed        string   // a word that must name a program, or the command will fail; may be ""
 	searchPath    string   // the value that the command gives to PATH, or ""
 	variables     []string // the names of the variables whose values can change the image
-	substitutions []string // the command substitutions whose output can
+	substitutions []string // the command substitutions whose output can change the image
 }
 
 // Where Image Customizer runs, for a command that names no architecture.
@@ -39,8 +38,12 @@ const (
 )
 
 var (
-	// launchers start the rest of the command on this machine, and in the same directory.
-	launchers = []string{"sudo", "doas", "env", "exec", "command", "nice", "ionice", "nohup", "time", "timeout", "flock"}
+	// launchers start the rest of the command on this machine. Each is mapped to its flags whose value is not a number.
+	launchers = map[string][]string{
+		"sudo": {"-u", "--user", "-g", "--group"}, "doas": {"-u"}, "env": {"-u", "--unset"}, "timeout": {"-s", "--signal"},
+		"exec": nil, "command": nil, "nice": nil, "ionice": nil, "nohup": nil, "time": nil, "flock": nil,
+		"chrt": nil, "setsid": nil, "stdbuf": nil, "taskset": nil,
+	}
 	// interpreters run the file that follows them.
 	interpreters = []string{"sh", "bash", "dash", "zsh", "python", "python3", "perl"}
 	engines      = []string{"docker", "podman"}
@@ -106,9 +109,12 @@ func (p *program) findExpansions(text string, file *syntax.File) {
 				ignored[word] = true
 			}
 		case *syntax.ParamExp:
-			if n.Param != nil && syntax.ValidName(n.Param.Value) && !slices.Contains(placeVariables, n.Param.Value) &&
-				!slices.Contains(p.variables, n.Param.Value) {
-				p.variables = append(p.variables, n.Param.Value)
+			if n.Param != nil {
+				p.addVariable(n.Param.Value)
+			}
+		case *syntax.SglQuoted: // as after `sh -c`
+			for _, match := range regexp.MustCompile(`\$\{?(\w+)`).FindAllStringSubmatch(n.Value, -1) {
+				p.addVariable(match[1])
 			}
 		case *syntax.CmdSubst:
 			inner := strings.Trim(textOf(text, n), "$()` ")
@@ -121,11 +127,21 @@ func (p *program) findExpansions(text string, file *syntax.File) {
 	})
 }
 
+func (p *program) addVariable(name string) {
+	if syntax.ValidName(name) && !slices.Contains(placeVariables, name) && !slices.Contains(p.variables, name) {
+		p.variables = append(p.variables, name)
+	}
+}
+
 // neutralValues returns those of words that hold the value of a flag which does not change the image.
 func neutralValues(text string, words []*syntax.Word) (values []*syntax.Word) {
+	isEngine := false
 	for i, word := range words {
-		switch flag, _, isJoined := strings.Cut(textOf(text, word), "="); {
-		case !slices.Contains(placeFlags, flag) && neutralWords(flag) < 2:
+		isEngine = isEngine || slices.Contains(engines, programName(textOf(text, word)))
+		flag, _, isJoined := strings.Cut(textOf(text, word), "=")
+		isPlace := isEngine && slices.Contains(placeFlags, flag)
+		switch {
+		case !isPlace && neutralWords(flag) < 2:
 		case isJoined:
 			values = append(values, word)
 		case i+1 < len(words):
@@ -183,33 +199,42 @@ func (p *program) classify(text string, call *syntax.CallExpr, isAlone bool) {
 	}
 }
 
-// neededWord returns the one of words that must name an existing file, or "". prefix has the launchers before them.
-// sudo has a PATH of its own, so it may find a wrapper that tailor does not.
+// neededWord returns the one of words that must name an existing file, or "". prefix has the launchers before them. If
+// those have flags, words may start with the value of one. And sudo may find a wrapper on a PATH of its own.
 func (p *program) neededWord(prefix, words []string) string {
-	hasSudo := slices.ContainsFunc(prefix, func(word string) bool { return programName(word) == "sudo" })
+	isUncertain := slices.ContainsFunc(prefix, func(word string) bool {
+		return word[0] == '-' || programName(word) == "sudo"
+	})
 	switch {
+	case p.isLocal:
+		return words[0]
+	case isUncertain:
+		return ""
 	case slices.Contains(interpreters, programName(words[0])) && len(p.files) > 0:
 		return p.files[0]
-	case p.isLocal || !hasSudo || strings.Contains(words[0], "/"):
-		return words[0]
 	}
-	return ""
+	return words[0]
 }
 
 // skipLaunchers returns the index of the first word that is not a launcher, one of its arguments or an assignment, and
-// sets searchPath. It returns len(words) if a launcher changes the directory or starts a login shell.
+// sets searchPath. It returns len(words) if a launcher changes the directory or starts a shell of its own.
 func (p *program) skipLaunchers(words []string) int {
+	launcher := ""
 	for i := 0; i < len(words); i++ {
 		word := words[i]
 		name, value, isAssignment := strings.Cut(word, "=")
-		switch {
-		case slices.Contains([]string{"-C", "-D", "--chdir", "-i", "--login", "-s", "-S"}, name):
+		switch _, isLauncher := launchers[programName(word)]; {
+		case isLauncher && !isAssignment:
+			launcher = programName(word)
+		case slices.Contains(launchers[launcher], word):
+			i++
+		case slices.Contains([]string{"-C", "-D", "--chdir", "-i", "--login", "-S"}, name):
 			return len(words)
 		case isAssignment && name == "PATH":
 			p.searchPath = value
-		case word == "-u" || word == "-g" || word == "flock": // each has an operand
-			i++
-		case isAssignment || strings.ContainsAny(word[:1], "-0123456789") || slices.Contains(launchers, programName(word)):
+		case isAssignment || strings.ContainsAny(word[:1], "-0123456789"):
+		case launcher == "flock": // its lock file
+			launcher = ""
 		default:
 			return i
 		}
@@ -256,43 +281,4 @@ func wrapperFiles(words []string) (files []string) {
 	return slices.DeleteFunc(files, func(word string) bool { // a check must not run anything
 		return strings.Contains(word, "$(") || strings.Contains(word, "`")
 	})
-}
-
-// expandWord returns the value of a word that has at most quotes, plain variables and a leading `~`.
-func expandWord(word string) string {
-	if strings.HasPrefix(word, "~/") {
-		word = "$HOME" + word[1:]
-	}
-	return os.ExpandEnv(strings.NewReplacer(`"`, "", "'", "").Replace(word))
-}
-
-// find returns the path of the file that a word of p names, in the same way as add_program in the script. The file may
-// not exist.
-func (p program) find(word string) string {
-	name := expandWord(word)
-	if strings.Contains(name, "/") {
-		return name
-	}
-	dirs := expandWord("$PATH")
-	if p.searchPath != "" {
-		dirs = expandWord(p.searchPath)
-	}
-	for _, dir := range filepath.SplitList(dirs + ":/usr/local/sbin:/usr/local/bin:/usr/sbin") {
-		if exists(filepath.Join(dir, name)) {
-			return filepath.Join(dir, name)
-		}
-	}
-	return name
-}
-
-// MissingProgram returns the name of the program that the calls of l start after launchers such as sudo, if it
-// certainly does not exist. Otherwise it returns "". It leaves the first word of the command to the shell, because that
-// may be a builtin.
-func MissingProgram(l *List) string {
-	p := l.program
-	isPlain := !strings.ContainsAny(p.needed+p.searchPath, "$`\\*?")
-	if p.needed == "" || p.needed == strings.Fields(l.options.Program)[0] || !isPlain || !isMissing(p.find(p.needed)) {
-		return ""
-	}
-	return expandWord(p.needed)
 }

@@ -9,21 +9,24 @@ import (
 func TestProgramInputs(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]string{
-		"imagecustomizer":                                 "imagecustomizer",
-		`sudo -E "$TOOLS/imagecustomizer"`:                `"$TOOLS/imagecustomizer" $TOOLS`,
-		"env PATH=$PATH:$HOME/bin imagecustomizer":        "imagecustomizer",
-		"imagecustomizer --log-file logs/$JOB":            "imagecustomizer",
-		"cd . && ./wrapper --fast":                        "./wrapper",
-		"sh -e ../ic-${VERSION:-1}":                       "../ic-${VERSION:-1} $VERSION",
-		"bash -o pipefail wrapper":                        "",
-		"qemu-aarch64 ./imagecustomizer":                  "./imagecustomizer",
-		"nerdctl run ic":                                  "",
-		"ssh $HOST imagecustomizer":                       "$HOST",
-		`docker run -v "$WS:/ws" --name=$JOB ic:$TAG`:     "$TAG",
-		"docker run -u $(id -u) -e A=`pwd` ic:$(cat tag)": "$(cat tag)",
-		`$(cat which)/wrapper`:                            "$(cat which)",
-		"RECIPE=$$ wrapper":                               "wrapper",
-		`f() { :; }; "`:                                   "",
+		"imagecustomizer":                                        "imagecustomizer",
+		`sudo -E "$TOOLS/imagecustomizer"`:                       `"$TOOLS/imagecustomizer" $TOOLS`,
+		"env PATH=$PATH:$HOME/bin imagecustomizer":               "imagecustomizer",
+		"imagecustomizer --log-file logs/$JOB":                   "imagecustomizer",
+		"cd . && ./wrapper --fast":                               "./wrapper",
+		"sh -e ../ic-${VERSION:-1}":                              "../ic-${VERSION:-1} $VERSION",
+		"bash -o pipefail wrapper":                               "",
+		"qemu-aarch64 ./imagecustomizer":                         "./imagecustomizer",
+		"timeout -s KILL 1h flock -w 9 ./lock ./imagecustomizer": "./imagecustomizer",
+		"./wrapper -v $VERSION":                                  "./wrapper $VERSION",
+		`sh -c 'ic-${VERSION} "$@"' sh`:                          "$VERSION",
+		"nerdctl run ic":                                         "",
+		"ssh $HOST imagecustomizer":                              "$HOST",
+		`docker run -v "$WS:/ws" --name=$JOB ic:$TAG`:            "$TAG",
+		"docker run -u $(id -u) -e A=`pwd` ic:$(cat tag)":        "$(cat tag)",
+		`$(cat which)/wrapper`:                                   "$(cat which)",
+		"RECIPE=$$ wrapper":                                      "wrapper",
+		`f() { :; }; "`:                                          "",
 	} {
 		p := parseProgram(text)
 		got := p.files
@@ -64,6 +67,23 @@ func TestProgramSeesFiles(t *testing.T) {
 	} {
 		if p := parseProgram(text); [2]bool{p.isLocal, p.seesWorkDir} != want {
 			t.Errorf("%s: isLocal is %t and seesWorkDir %t", text, p.isLocal, p.seesWorkDir)
+		}
+	}
+}
+
+// TestNeededProgram names the word that must be a program, if that is certain.
+func TestNeededProgram(t *testing.T) {
+	t.Parallel()
+	for text, want := range map[string]string{
+		"flock -x ic.lock imagecustomizer":              "imagecustomizer",
+		"sudo timeout --signal TERM 1h imagecustomizer": "imagecustomizer",
+		"env A=1 sh wrapper":                            "wrapper",
+		"sudo -p prompt wrapper":                        "",
+		"sudo wrapper":                                  "",
+		"cd bin && ./wrapper":                           "",
+	} {
+		if got := parseProgram(text).needed; got != want {
+			t.Errorf("%s needs %q, want %q", text, got, want)
 		}
 	}
 }

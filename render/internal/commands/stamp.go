@@ -21,8 +21,8 @@ import (
 // stampCache caches the results of stampOf by path.
 type stampCache map[string]string
 
-// inputStamp returns a stamp of the inputs of c that its digest does not cover. program is that of the program.
-func (cache stampCache) inputStamp(c Call, program string) string {
+// inputStamp returns a stamp of the inputs of c that its digest does not cover. programStamp is included in it.
+func (cache stampCache) inputStamp(c Call, programStamp string) string {
 	var names []string
 	for _, in := range c.directInputs() {
 		names = append(names, in.path)
@@ -38,7 +38,7 @@ func (cache stampCache) inputStamp(c Call, program string) string {
 		}
 		names[i] = cache[name]
 	}
-	return shortHash(program + strings.Join(names, " "))
+	return shortHash(programStamp + strings.Join(names, " "))
 }
 
 // stamp returns a stamp of the files and the variables of p.

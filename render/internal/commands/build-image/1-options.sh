@@ -32,7 +32,7 @@ as_user() (
 # expand WORD sets "expanded" to the value of a word of PROGRAM.
 expand() {
   case $1 in
-  *[!A-Za-z0-9_./+-]*) expanded=$(as_user "printf %s $1") ;;
+  *[!A-Za-z0-9_./+-]*) expanded=$(as_user "word=$1; printf %s \"\$word\"") ;;
   *) expanded=$1 ;;
   esac
 }
@@ -63,6 +63,7 @@ add_copy() {
 add_program() {
   expand "$1"
   file=$expanded
+  [ -e "$file" ] || file=${file##* } # a variable may hold a whole command
   dirs=$search:/usr/local/sbin:/usr/local/bin:/usr/sbin:
   while [ "$file" = "${file#*/}" ] && [ -n "$dirs" ]; do
     [ ! -f "${dirs%%:*}/$file" ] || file=${dirs%%:*}/$file
@@ -78,12 +79,16 @@ add_variable() {
   expand "\"\$$1\""
   [ ! -d "$expanded" ] || return 0
   sum=$(printf %s "$expanded" | cksum)
-  variables="${variables}variable ${sum%% *} $1$IFS"
+  facts="${facts}variable ${sum%% *} $1$IFS"
 }
+
+# add_given PATH adds a path after "--" by its text, if only a wrapper can see what is there.
+add_given() { [ -e "$1" ] || facts="${facts}absent - $1$IFS"; }
 
 mode=$1 slug=$2 image=$3 digest=$4
 shift 4
-call="" old_call="" configs="" config="" versioned="" search=${PATH-} has_program="" variables=""
+call="" old_call="" configs="" config="" versioned="" search=${PATH-} has_program=""
+facts="" # lines of the record that are not about the content of a file
 inputs="" copies="" stale=$IFS sides="" parents="" arch="" runner="" cache="" download="" lock=""
 owned="" log="" scratch=""
 while [ "$1" != -- ]; do
@@ -96,6 +101,7 @@ while [ "$1" != -- ]; do
   --path) expand "$2"; search=$expanded ;; # WORD: the PATH that PROGRAM sets
   --program) add_program "$2" ;;
   --variable) add_variable "$2" ;;
+  --given) add_given "$2" ;;
   --input) add_input "$2" "$3" "$4"; shift 2 ;;
   --copy) add_copy "$2" "$3"; shift ;;
   --copy-glob) add_copy "$2" "$3" "$4"; shift 2 ;;
@@ -122,5 +128,6 @@ previous=$images/.previous-${image##*/} # the last good image, until a build suc
 state=$images/.done                     # unlike .build, this directory never belongs to root
 cell=$state/.cells/$slug
 record=$cell/${image##*/}.record
-last_record=$state/$slug # a copy of the latest record of the cell, whatever the name of its image
+last_record=$state/$slug    # a copy of the latest record of the cell, whatever the name of its image
+unfinished=$cell/unfinished # exists from the start of a build until the cell has a good image again
 

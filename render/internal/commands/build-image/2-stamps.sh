@@ -70,8 +70,8 @@ missing_side() (
 summary() {
   {
     export LC_ALL=C TZ=UTC0
-    printf "%s\n" "$digest $call" "$inputs$variables"
-    files=$record$IFS$last_record
+    printf "%s\n" "$digest $call" "$inputs$facts"
+    files=$record$IFS$last_record$IFS$unfinished
     each_input add_to_summary
     add_to_summary image - "$image"
     [ -z "$sides" ] || missing_side

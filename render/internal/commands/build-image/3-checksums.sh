@@ -53,7 +53,8 @@ read_directory() {
 
 # describe INPUTS [LINES] prints the sorted lines of the record for a list like that of add_input:
 # "HEADING VALUE NAME" with the checksum of each file, and with its mode if that reaches the image. A
-# missing path has no line. A generated file and its copy give the same lines, so either will do.
+# missing path has no line. A generated file and its copy give the same lines, so that a build from
+# either of them alone has the same record.
 describe() (
   export LC_ALL=C TZ=UTC0
   files="" small="" small_labels="" moded="" moded_labels=""
@@ -97,7 +98,22 @@ label() {
   done
 }
 
-describe_inputs() { describe "$inputs" "$variables"; }
+describe_inputs() { describe "$inputs" "$facts"; }
+
+# Describes the assets and the config that somebody has edited since they were rendered. The digest
+# says nothing about those. A dry run finds none, because its render would overwrite them.
+describe_edits() (
+  exec 2>/dev/null
+  export LC_ALL=C
+  [ -z "$scratch" ] && cd -P "$configs" || exit 0
+  command -v sha256sum >/dev/null || sha256sum() { shasum -a 256 "$@"; }
+  entry="^{\"path\":\"\([^\"]*\)\",\"kind\":\"[a-z]*\",\"sha256\":\"\([^\"]*\)\".*"
+  grep -F -e "\"kind\":\"asset\"" -e "\"slug\":\"$slug\"" .tailor-manifest.json |
+    sed -n -e "/\"generated\":true/d" -e "/\"old\":/d" -e "s/$entry/\2  \1/p" |
+    sha256sum -c - | while read -r line; do
+      case $line in *": FAILED") read_file file "${line%: *}" | label edited "${line%: *}" ;; esac
+    done
+)
 
 # describe_image PATH describes the image, which may be set aside.
 describe_image() { describe "image$IFS.$IFS$1$IFS-"; }

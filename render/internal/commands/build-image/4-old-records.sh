@@ -9,7 +9,7 @@ matches_old_record() (
   exec 2>/dev/null
   export LC_ALL=C TZ=UTC0
   ! [ "$1" -nt "$last_record" ] && [ -z "$(missing_side)" ] || exit
-  base="" watched="" tools="" generated=""
+  old_stamp="$stat_name $size_time $stat_mode" base="" watched="" tools="" generated=""
   each_input sort_old_input
   read -r first <"$last_record"
   case $first in
@@ -47,11 +47,12 @@ old_inputs() {
   for entry in $(old_copies glob); do old_checksums_in "${entry%/*}" "${entry##*/}" ""; done
 }
 
-old_stamps() { find_files "$1" "$2" -exec stat -L "$format" "$stat_name $size_time $stat_mode" {} +; }
+old_stamps() { find_files "$1" "$2" -exec stat -L "$format" "$old_stamp" {} +; }
 
 # old_copies WHICH prints FROM and TO of the "plain" or the "glob" copies, or only "from" or "to".
 old_copies() {
   printf %s "$copies" | while read -r how && read -r from && read -r to && read -r glob; do
+    if [ -n "$scratch" ] && [ ! -e "$to" ]; then to=$from; fi # the render would make the copy
     case $how:$1:$glob in
     keep-newer:plain:) printf "%s\n" "$from" "$to" ;;
     keep-newer:glob:?*) printf "%s\n" "$from/$glob" "$to/$glob" ;;
@@ -87,7 +88,7 @@ oldest_inputs() {
   [ -n "$watched$tools" ] || return 0
   {
     for entry in $watched; do
-      find -L "$entry" -name "*repodata" -prune -o -type f -exec stat -L "$format" "$stat_name $size_time $stat_mode" {} +
+      find -L "$entry" -name "*repodata" -prune -o -type f -exec stat -L "$format" "$old_stamp" {} +
     done
     [ -z "$tools" ] || old_stamps tools "$tools"
     for entry in $(old_copies to); do find -L "$entry" -type f -exec cksum {} +; done

@@ -27,15 +27,18 @@ changed_input() {
   now=$(describe_inputs)
   recorded=$(sed -e 1,2d -e "/^image /d" -e "/^sides /d" "$record")
   [ -n "$has_program" ] || recorded=$(printf "%s\n" "$recorded" | sed "/^program /d")
+  case $IFS$recorded in *"${IFS}edited "*) now=$now$IFS$(describe_edits) ;; esac
   line=$(first_difference "$now" "$recorded")
   name=${line#* * }
   case $line in
-  "") ;;
+  "") deleted_source ;;
   "base "*) echo "the base image changed" ;;
   "parent "* | "packed "*) echo "its parent ${name%%/*} changed" ;;
   "program "*) printf "%s\n" "the program $name changed" ;;
   "variable "*) echo "the variable $name changed" ;;
-  "unsteady "*) printf "%s\n" "$name changed during the last build" ;;
+  "rewritten "*) printf "%s\n" "$name changed during the last build" ;;
+  "edited "*) printf "%s\n" "it was built from an edited $configs/$name" ;;
+  "absent "*) printf "%s\n" "$name changed" ;;
   *)
     verb=changed
     has_name "$now" "$name" || verb="was deleted"
@@ -44,11 +47,22 @@ changed_input() {
   esac
 }
 
+# Names a file that is gone from a generated directory, but whose copy copy_files has yet to remove.
+deleted_source() {
+  printf %s "$copies" | while read -r how && read -r from && read -r to && read -r glob; do
+    [ -d "$from" ] || continue
+    list=$configs/.tailor-copied-$(printf %s "$from${glob:+/$glob}" | cksum | cut -d " " -f 1)
+    [ ! -r "$list" ] || while read -r file; do
+      [ -e "$file" ] || [ ! -e "$to${file#"$from"}" ] || printf "%s\n" "$file was deleted"
+    done <"$list"
+  done | sed 1q
+}
+
 # changed_call RECORD prints what differs in the first line of a record, if anything.
 changed_call() {
   read -r first <"$1"
   case $first in
-  "$digest $call") ;;
+  "$digest $call" | "$digest $old_call") ;;
   "$digest "*) echo "the command or its flags changed" ;;
   "$digest") ;;
   *) echo "the config or one of its files changed" ;;
@@ -65,12 +79,10 @@ changed_output() {
     return
   elif [ -n "$(missing_side)" ]; then
     printf "%s\n" "the files in $(missing_side) are missing"
-  elif ! cmp -s "$record" "$last_record" || { [ "$1" != "$image" ] && has_newer_side; }; then
-    echo "another build wrote its side outputs"
+  elif ! cmp -s "$record" "$last_record" || [ -n "$(find $sides -newer "$unfinished" 2>/dev/null)" ]; then
+    echo "another build overwrote its files to sign or its SELinux policy"
   fi
 }
-
-has_newer_side() { [ -n "$(find $sides -newer "$record" 2>/dev/null)" ]; }
 
 # reason_to_build PATH prints why the image at PATH is not current, or nothing if it is.
 reason_to_build() {
@@ -95,7 +107,7 @@ status() (
   [ ! -e "$image" ] || seen=$(summary)
   reason=$(reason_to_build "$image")
   if [ -z "$reason" ]; then
-    [ -n "$scratch" ] || remember_current 2>/dev/null
+    [ -n "$scratch" ] || remember_current "$seen" 2>/dev/null
     echo current
   elif [ -e "$previous" ]; then
     reason=$(reason_to_build "$previous")
@@ -105,14 +117,15 @@ status() (
   fi
 )
 
-# Replaces an old record, or else stores the summary.
+# remember_current SUMMARY replaces an old record, or else stores the summary.
 remember_current() {
-  if has_old_record; then write_record "$(describe_inputs)"; else remember_summary; fi
+  if has_old_record; then write_record "$(describe_inputs)"; else remember_summary "$1"; fi
 }
 
-# Stores the summary in "seen", which makes the next check fast.
+# remember_summary SUMMARY makes the next check fast. A summary does not cover edited files.
 remember_summary() {
-  store "$cell/summary" "$seen" || return
+  ! grep -q "^edited " "$record" || return
+  store "$cell/summary" "$1" || return
   each_input distrust_summary
   distrust_summary image - "$image"
 }

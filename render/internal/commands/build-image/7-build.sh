@@ -1,14 +1,15 @@
 # --- The build.
 
-# say TEXT tells the user what is happening. tailor build reads these lines, and may be gone.
+# say TEXT [EVENT] tells the user what is happening. tailor build gets EVENT instead, which starts
+# with a keyword. It may have been killed, so a subshell takes the SIGPIPE.
 say() {
-  if [ -n "$log" ]; then (printf "%s\n" "$1" >&3) 2>/dev/null; else printf "%s\n" "$1"; fi
+  if [ -n "$log" ]; then (printf "%s\n" "${2:-note $1}" >&3) 2>/dev/null; else printf "%s\n" "$1"; fi
 }
 
 # wait_for_lock FLAG WHAT locks the file on its input, until that file is closed.
 wait_for_lock() {
   flock -n "$1" 0 2>/dev/null
-  [ $? = 1 ] || return 0 # it is locked, or the file system has no locks
+  [ $? = 1 ] || return 0 # this script has the lock, or the file system has no locks
   say "$slug is waiting for $2"
   flock "$1" 0
 }
@@ -28,7 +29,7 @@ lock_cell() {
     flock -n -s 0 <&5 2>/dev/null
   fi
   exec 7>>"$cell/lock"
-  wait_for_lock -x "another build of the same cell" <&7
+  wait_for_lock -x "another build that uses this cell" <&7
   for parent in $parents; do
     [ -r "$state/.cells/$parent/lock" ] || continue
     exec 6<"$state/.cells/$parent/lock"
@@ -68,23 +69,30 @@ exit_unless_outdated() {
   reason="it was forced"
   [ "$mode" = build ] || reason=$(status)
   case $reason in
-  current) exit 0 ;;
+  current)
+    rm -f "$unfinished"
+    exit 0 ;;
   restore)
     remove "$image" && mv "$previous" "$image" || exit
+    rm -f "$unfinished"
     status >/dev/null
-    say "restored $slug"
+    say "restored $slug" restored
     exit 0 ;;
   esac
 }
 
-# Frees the name of the image, and keeps the last good one. If one is set aside already, the file
-# under the name may be the unfinished work of a killed build.
+# Frees the name of the image, and keeps the last good one.
 set_image_aside() {
-  if [ ! -e "$image" ] || { [ -e "$previous" ] && ! is_recorded_image "$image"; }; then
-    remove "$image"
-  else
+  if [ -e "$image" ] && ! is_leftover; then
     remove "$previous" && mv "$image" "$previous"
+  else
+    remove "$image"
   fi
+}
+
+# Succeeds if the file under the name of the image is what a killed build has left.
+is_leftover() {
+  if [ -e "$previous" ]; then ! is_recorded_image "$image"; else [ -e "$unfinished" ] && [ ! -s "$last_record" ]; fi
 }
 
 # Image Customizer refuses to start where a killed build has left its root directory. Something may
@@ -134,7 +142,7 @@ fail() {
 
 cksum </dev/null >/dev/null || exit # without it, changes would go unnoticed
 mkdir -p "$cell" "$images/.build" || exit # otherwise root would create them
-[ -e "$record" ] || : >"$record"          # by this, tailor render tells the image from the files of the user
+[ -e "$record" ] || : >"$record"          # tailor render leaves out the images that have a record
 lock_cell
 lock_shared_directories
 make_copies || exit
@@ -142,14 +150,15 @@ exit_unless_outdated
 [ -z "$arch" ] || check_arch "$slug" "$arch" "$runner" || exit
 check_digest "$slug" "$digest" "$configs" "$versioned" || exit
 [ -z "$log" ] || { : >"$log"; echo "building $slug"; }
-say "building $slug: $reason"
-stamps=$(current_stamps)
-described=$(describe_inputs)
+say "building $slug: $reason" "building $reason"
 set_killed_build_aside
 set_image_aside || exit
 
 # From here on, a failure leaves no image. After a signal, both shells wait for PROGRAM to end.
 trap "fail 130" HUP INT TERM
+[ -e "$unfinished" ] || : >"$unfinished"
+stamps=$(current_stamps)
+described=$(describe_inputs)
 as_user "export TAILOR_IN_BUILD=1; { $program \"\$@\"$IFS} 4<&- 5<&- 6<&- 7>&- 8>&- 9>&-" "$@" </dev/null 3>&- ||
   fail $?
 trap "" HUP INT TERM # the rest takes seconds, and the image has taken minutes
@@ -162,11 +171,13 @@ give_to_user
 # will ever match makes it out of date.
 written=$(first_difference "$stamps" "$(current_stamps)")
 case $written in "read "*)
-  say "$slug is out of date; this changed during the build: ${written#*|}"
-  described="$described${IFS}unsteady - ${written#*|}" ;;
+  say "$slug is out of date, because ${written#*|} changed during the build" "rewritten ${written#*|}"
+  described="$described${IFS}rewritten - ${written#*|}" ;;
 esac
-write_record "$described" || fail 1
+edits=$(describe_edits)
+write_record "$described${edits:+$IFS$edits}" || fail 1
 remove "$previous"
+rm -f "$unfinished"
 seen=$(summary)
-[ -n "$written" ] || [ "$stamps" != "$(current_stamps)" ] || remember_summary 2>/dev/null
+if [ "$stamps" = "$(current_stamps)" ]; then remember_summary "$seen" 2>/dev/null; fi
 exit 0
