@@ -63,6 +63,7 @@ func TestLargeFilesAreReadOnce(t *testing.T) {
 	reads("tailor build", 0, 0)
 	reads("touch base rpms/a.rpm; tailor build --dry-run", 1, 0)
 	reads("tailor build", 1, 0)
+	reads("touch -t 209901010000 base; tailor build", 1, 0) // the clock of a file server may be ahead
 	b.made()
 	b.expect("printf 1 | dd of=base conv=notrunc; tailor build -- --rpm-source rpms", 0, b.slugs())
 }

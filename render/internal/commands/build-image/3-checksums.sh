@@ -12,9 +12,9 @@ store() {
   return 1
 }
 
-# distrust_if_fresh FILE PATH removes FILE, which has the stamp of PATH, unless the clock has moved
-# on since PATH was written. Until then, PATH could change again and keep its stamp.
-distrust_if_fresh() { [ "$1" -nt "$2" ] || [ ! -e "$2" ] || rm -f "$1"; }
+# distrust_if_fresh FILE PATH removes FILE, which has the stamp of PATH, if both were written in the
+# same tick of the clock. PATH could then change again and keep its stamp.
+distrust_if_fresh() { [ "$1" -nt "$2" ] || [ "$2" -nt "$1" ] || [ ! -e "$2" ] || rm -f "$1"; }
 
 # cached FUNCTION KIND PATH prints what FUNCTION KIND PATH does, and calls it only for a new stamp.
 cached() (
@@ -34,7 +34,7 @@ cached() (
 
 print_cached() { [ -r "$1" ] && read -r stored <"$1" && [ "$stored" = "$key" ] && sed 1d "$1"; }
 
-# Files of fewer blocks (8 MiB) are read again faster than they are looked up in the cache.
+# The size in blocks (8 MiB) below which reading a file is faster than looking it up in the cache.
 large=16384
 
 # read_file KIND FILE prints the checksum. If only root can read the file, its time stands in.
