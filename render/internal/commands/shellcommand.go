@@ -265,8 +265,10 @@ func wrapperFiles(words []string) (files []string) {
 	operands := slices.DeleteFunc(slices.Clone(words[1:]), func(word string) bool { return word[0] == '-' })
 	switch {
 	case slices.Contains(interpreters, programName(words[0])):
-		// After other flags, the operand may be a command, a module or the name of an option.
-		hasOtherFlag := slices.ContainsFunc(words, func(w string) bool { return w[0] == '-' && strings.Trim(w, "-eux") != "" })
+		// After a flag other than -e, -u and -x, the operand may be a command, a module or the name of an option.
+		hasOtherFlag := slices.ContainsFunc(words, func(word string) bool {
+			return word[0] == '-' && strings.Trim(word, "-eux") != ""
+		})
 		if len(operands) > 0 && (operands[0] == words[1] || !hasOtherFlag) {
 			files = append(files, operands[0])
 		}
