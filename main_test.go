@@ -58,6 +58,7 @@ func scripts(workers string) testscript.Params {
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"exits": exits, "gitinit": gitinit, "begin": begin, "soon": soon, "end": end, "onscreen": onscreen,
 		},
+		Condition: condition,
 		Setup: func(env *testscript.Env) error {
 			env.Values[backgroundKey{}] = &background{}
 			env.Setenv("EXAMPLES", mustAbs("testdata/examples"))
@@ -68,6 +69,14 @@ func scripts(workers string) testscript.Params {
 			return nil
 		},
 	}
+}
+
+// condition knows `[long]`, which is true in the long tests.
+func condition(name string) (bool, error) {
+	if name != "long" {
+		return false, fmt.Errorf("unknown condition %q", name)
+	}
+	return long.Rounds(0, 1) == 1, nil
 }
 
 // exits is the script command `exits CODE PROGRAM ARGS...`: it runs a program, keeps what it prints for

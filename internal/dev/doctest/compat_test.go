@@ -16,6 +16,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/rogpeppe/go-internal/txtar"
+
+	"tailor/internal/dev/long"
 )
 
 // The tests of this file hold the promises of docs/compatibility.md. They only read testdata/compat, also with -update.
@@ -180,7 +182,8 @@ func TestCompatArtifacts(t *testing.T) {
 			"--disable-telemetry"
 		r.run(0, "cd ../chain && chmod 644 */dist/* out/*/dist/* rpms/* tools/* artifacts/*.raw && "+
 			"TZ=UTC0 touch -t 202601010000 base.raw rpms/* tools/* artifacts/*.raw")
-		for _, name := range []string{"base.raw", "core/dist/agent", "rpms/a.rpm", "tools/tdnf"} {
+		inputs := []string{"base.raw", "core/dist/agent", "rpms/a.rpm", "tools/tdnf"}
+		for _, name := range inputs[:long.Rounds(1, len(inputs))] {
 			r.run(0, "rm -rf ../changed && cp -Rp ../chain ../changed && cd ../changed && echo new >"+name+" && "+build+
 				" && grep core log")
 		}

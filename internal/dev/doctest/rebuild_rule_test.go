@@ -148,10 +148,10 @@ func TestRebuildRule(t *testing.T) {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
 			t.Parallel()
 			h := newHistory(t, uint64(seed))
-			steps := slices.Repeat(slices.Sorted(maps.Keys(ruleSteps)), long.Rounds(1, 2))
+			steps := slices.Repeat(slices.Sorted(maps.Keys(ruleSteps)), 2)
 			h.random.Shuffle(len(steps), func(i, j int) { steps[i], steps[j] = steps[j], steps[i] })
 			h.mustBuild("")
-			for _, step := range steps {
+			for _, step := range steps[:long.Rounds(12, len(steps))] {
 				h.count++
 				h.log = append(h.log, step)
 				ruleSteps[step](h)
