@@ -203,7 +203,7 @@ func (h *history) toggle(name string) {
 
 // switchBranch commits, and checks out the other branch. That writes the files which differ with new times.
 func (h *history) switchBranch() {
-	h.run("git add -A && git commit -q --allow-empty -m work && " +
+	h.run("git add -A && git commit -q --allow-empty -m step-" + h.unique() + " && " +
 		`git checkout -q "$(git branch --format='%(refname:short)' --no-contains | head -n 1)"`)
 }
 
