@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"os"
+	"slices"
 	"strings"
 
 	"tailor/render"
@@ -47,14 +48,21 @@ func (s *run) cutExtraArgs() (extra []render.Arg) {
 	return extra
 }
 
+// wrapperFlags are the flags of tailor that a wrapper for Image Customizer may well have too. None of them says what to
+// build.
+var wrapperFlags = []string{"verbose", "quiet", "color", "timestamps", "engine", "host", "log-dir", "ic-log-level"}
+
 // refuseOwnFlag reports arg, an argument after `--`, if it is a flag of the command. Image Customizer has none of
-// those, so every build would fail, and `--dry-run` would start a real one.
+// those, so every build would fail, and `--dry-run` would start a real one. A command that does not name Image
+// Customizer is a wrapper, and gets the wrapperFlags.
 func (s *run) refuseOwnFlag(arg render.Arg) {
 	name, _, _ := strings.Cut(arg.Value, "=")
 	if strings.TrimRight(name, "0123456789") == "-j" {
 		name = "-j"
 	}
-	if s.cmd.findFlag(name) != nil {
+	program := s.imageCustomizer().Value
+	isWrapper := program != "" && !strings.Contains(program, "imagecustomizer")
+	if f := s.cmd.findFlag(name); f != nil && (!isWrapper || !slices.Contains(wrapperFlags, longName(f))) {
 		s.usageError(arg.Span, "`"+name+"` is a flag of tailor, but what follows `--` is passed to Image Customizer",
 			"write it before `--`; if it is meant for a wrapper, add it to the command of `--ic`")
 	}
