@@ -16,6 +16,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"tailor/internal/dev/isolate"
 	"tailor/internal/dev/long"
 	"tailor/internal/dev/terminal"
 )
@@ -25,7 +26,7 @@ var update = flag.Bool("update", false, "rewrite the expected output in scripts"
 
 // TestMain lets scripts run this very program as `tailor`.
 func TestMain(m *testing.M) {
-	testscript.Main(m, map[string]func(){"tailor": main})
+	testscript.Main(isolate.Tests{M: m}, map[string]func(){"tailor": main})
 }
 
 // TestScript runs tailor as a user types it: testdata/script has a file for each command and topic.

@@ -95,6 +95,8 @@ const (
 	CodeNoProgram      diag.Code = "T0708" // a program that cannot be started; a warning in a dry run
 	CodeMissingInput   diag.Code = "T0711" // a file that a build needs does not exist; can be a warning
 	CodeRewrittenInput diag.Code = "T0712" // warning: an input that was written while the image was built
+	CodeNotMounted     diag.Code = "T0713" // warning: a container that the user has set up cannot see a path
+	CodeNotDeleted     diag.Code = "T0714" // `tailor clean` cannot delete something that a build has made
 	CodeLateFiles      diag.Code = "T0866" // warning: generated files that a build cannot find
 
 	// CodeRead is a file or directory that cannot be read.
@@ -112,7 +114,7 @@ var Warnings = append([]diag.Code{
 	CodeNoFile, CodeScriptOutside, CodeBaseConfig, CodeWholeDirectory, CodePointer, CodeSetID, CodeUncounted,
 	CodeNotReplaced, CodeNoCell, CodeUnfinished, CodeNoParent, CodeParentLeftOut, CodeSharedOutput,
 	CodeNamesake, CodeConflictMarker, CodeBaseArch, CodeLateFiles, CodeSecondDisk, CodeUndone, CodeIgnoredInclude,
-	CodeNoProgram, CodeMissingInput, CodeRewrittenInput,
+	CodeNoProgram, CodeMissingInput, CodeRewrittenInput, CodeNotMounted,
 	keycheck.CodeKey, keycheck.CodeValue, keycheck.CodeShape,
 	CodeAssetOutside, CodeAssetTooLarge, CodeAssetIrregular, CodeEdited, CodeEditedStale, CodeUnspelt, checks.CodeIdle,
 }, slices.Concat(fragments.Warnings, mistakeWarnings)...)

@@ -16,6 +16,7 @@ func Known() map[string][]string {
 		"tailor/properties/images":                         imagesKeys,
 		"tailor/properties/baseImages/items":               baseImageKeys,
 		"tailor/properties/render":                         renderKeys,
+		"tailor/properties/build":                          buildKeys,
 		"tailor/properties/export":                         exportKeys,
 		"tailor/definitions/image":                         imageKeys,
 		"image":                                            imageKeys,

@@ -8,13 +8,14 @@ import (
 
 	"tailor/directives"
 	"tailor/internal/diag"
+	"tailor/internal/ic"
 	"tailor/internal/layout"
 	"tailor/internal/relpath"
 	"tailor/internal/view"
 	"tailor/internal/yamltree"
 )
 
-// Settings are `render:` and `export:` in tailor.yaml. The zero Settings are the defaults.
+// Settings are `render:`, `export:` and `build:` in tailor.yaml. The zero Settings are the defaults.
 type Settings struct {
 	// OutputDir is `render.outputDir`, relative to the root, or "".
 	OutputDir string
@@ -30,6 +31,8 @@ type Settings struct {
 	ExportHeader bool
 	// KeepEdits is true for `export.edits: keep`: an export stops at an edit that is not absorbed.
 	KeepEdits bool
+	// Container is `build.container`, the container image of Image Customizer. Its value is "" for the default.
+	Container Arg
 }
 
 var (
@@ -37,18 +40,20 @@ var (
 		where: "tailor.yaml",
 		names: []string{
 			"schemaVersion", "images", "defaults", "baseImages", "export", "render", "warnings", "merge", "checks",
-			"generated", "params",
+			"generated", "params", "build",
 			"toolchains", "toolsDirSources", "runtime", "signing", "previewFeatures", // for other tools
 		},
 		moved: map[string]string{
 			"matrix": "image.yaml", "selectors": "image.yaml", "config": "image.yaml", "features": "image.yaml",
 			"outputs": "`defaults:`", "name": "image.yaml", "base": "image.yaml", "members": "`images:`",
 			"outputDir": "`render:` or `export:`", "exclude": "`images:`, or for cells in `selectors:` of image.yaml",
+			"container": "`build:`",
 		},
 	}
 	imagesKeys    = keySpec{where: "`images`", names: []string{"members", "exclude", "inline"}}
 	baseImageKeys = keySpec{where: "a base image", names: []string{"name", "path", "arch", "source"}}
 	renderKeys    = keySpec{where: "`render`", names: []string{"outputDir", "assets", "bundleRoot"}}
+	buildKeys     = keySpec{where: "`build`", names: []string{"container"}}
 	exportKeys    = keySpec{where: "`export`", names: []string{"outputDir", "images", "scope", "header", "edits"}}
 )
 
@@ -144,7 +149,7 @@ func (f *faults) warnings(root *yamltree.Node) map[diag.Code]bool {
 	return off
 }
 
-// decodeSettings reads `render:` and `export:`.
+// decodeSettings reads `render:`, `export:` and `build:`.
 func (w *Workspace) decodeSettings(root *yamltree.Node, f *faults) Settings {
 	render := f.checkKeys(root.Get("render"), "render", renderKeys)
 	export := f.checkKeys(root.Get("export"), "export", exportKeys)
@@ -154,6 +159,7 @@ func (w *Workspace) decodeSettings(root *yamltree.Node, f *faults) Settings {
 		ExportDir:    w.decodeDir(export, "outputDir", "and name a directory with `--output-dir`", f),
 		ExportImages: f.stringList(export.Get("images"), "images"),
 		ExportHeader: f.getBool(export, "header"),
+		Container:    f.container(f.checkKeys(root.Get("build"), "build", buildKeys)),
 	}
 	if s.BundleRoot == "." {
 		s.BundleRoot = ""
@@ -174,6 +180,19 @@ func (w *Workspace) decodeSettings(root *yamltree.Node, f *faults) Settings {
 			"name images, or remove the key to export all")
 	}
 	return s
+}
+
+// container returns `container` of build, the section of tailor.yaml.
+func (f *faults) container(build *yamltree.Node) Arg {
+	n := f.get(build, "container", yamltree.Scalar)
+	if n == nil {
+		return Arg{}
+	}
+	if !ic.IsContainerName(n.Value) {
+		f.fail(CodeBadValue, n, "`container` cannot be `"+n.Value+"`",
+			"write only the name of a container image, such as `"+ic.Container+"`")
+	}
+	return scalarArg(n)
 }
 
 // decodeDir returns the directory at key in n, or "". It adds an error to f if the value is empty or out of bounds, see

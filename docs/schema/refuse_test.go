@@ -51,6 +51,8 @@ var cases = []struct{ name, file, text, code string }{
 	{"images to export", "tailor", "export: { images: [] }", "T0208"},
 	{"export", "tailor", "export: { images: [gizmo], outputDir: x }", ""},
 	{"unknown key of export", "tailor", "export: { image: [gizmo] }", "T0201"},
+	{"container", "tailor", "build: { container: 'registry.example/ic@sha256:12' }", ""},
+	{"container with flags", "tailor", "build: { container: '--rm ic' }", "T0208"},
 	{"warning", "tailor", "warnings: { T0999: off }", "T0208"},
 	{"error as a warning", "tailor", "warnings: { T0401: off }", "T0208"},
 	{"setting of a warning", "tailor", "warnings: { T0310: on }", "T0208"},

@@ -112,6 +112,15 @@ tailor:
         scope:
           description: Accepted for workspaces of the original tailor. An export has only configs.
           enum: [configsOnly, null]
+    build:
+      description: How `tailor build` starts Image Customizer.
+      type: [object, "null"]
+      additionalProperties: false
+      properties:
+        container:
+          description: The container image of Image Customizer, which Docker or Podman runs with privileges; the official one when it is missing.
+          type: [string, number, boolean, "null"]
+          pattern: '^[A-Za-z0-9][A-Za-z0-9_.:/@+-]*$'
     generated:
       description: Globs, from the root, of files that a later step makes. Configs may name them before they are there.
       allOf: [{ $ref: "#/definitions/texts" }]

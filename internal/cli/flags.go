@@ -76,7 +76,7 @@ type flagSets struct {
 
 	subset, output []flag
 	global         []flag // accepted by every command
-	legacy         []flag // hidden flags of the original tailor; only --log-dir has an effect
+	legacy         []flag // hidden flags of the original tailor; only --log-dir and --engine have an effect
 }
 
 func newFlagSets() *flagSets {

@@ -38,6 +38,26 @@ func Share(names ...string) (release func()) {
 	}
 }
 
+// Hold locks the file name, which it creates if necessary, until release is called. If it has to wait, it calls waiting
+// first. It goes on without the lock if the file cannot be locked at all, and when ctx ends.
+func Hold(ctx context.Context, name string, isShared bool, waiting func()) (release func()) {
+	l := flock.New(name, flock.SetPermissions(0o666))
+	try := l.TryLock
+	if isShared {
+		try = l.TryRLock
+	}
+	for isFirst := true; ctx.Err() == nil; isFirst = false {
+		if ok, err := try(); ok || err != nil {
+			break
+		}
+		if isFirst {
+			waiting()
+		}
+		time.Sleep(RetryDelay)
+	}
+	return func() { _ = l.Close() }
+}
+
 // IsHeld reports whether somebody has a lock on a file or directory, such as that of [Share].
 func IsHeld(name string) bool {
 	l := flock.New(name, flock.SetFlag(os.O_RDONLY|syscall.O_NONBLOCK)) // a pipe must not block it

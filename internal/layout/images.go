@@ -20,6 +20,24 @@ const (
 	CellRecords = ".cells"
 	// RecordSuffix follows the name of the image in the name of such a record.
 	RecordSuffix = ".record"
+	// SumsSuffix follows it in the name of the file that has its SHA-256, and PartsSuffix in that of the parts of its
+	// digest.
+	SumsSuffix  = ".sha256"
+	PartsSuffix = ".digest.json"
+	// LeftoverSuffix follows the name of an unfinished or replaced image in the name of an empty file beside the records.
+	LeftoverSuffix = ".leftover"
+	// WorkspaceRecord is beside the records. It has the path from the directory of the images to the workspace.
+	WorkspaceRecord = "workspace"
+	// RequestRecord is beside the records. It names the image that `tailor build` has found current since the last build.
+	RequestRecord = "requested"
+	// SumCache is in BuildRecords. It has the checksums of large files.
+	SumCache = ".sums"
+	// CacheLock is in BuildRecords. It guards BaseCache, and exists once a build has used that.
+	CacheLock = ".cache-lock"
+	// FetchedPrefix starts the names in BuildRecords that say which base images are in BaseCache.
+	FetchedPrefix = ".fetched-"
+	// CleanLock is in BuildRecords. Builds share it, and `tailor clean` holds it alone.
+	CleanLock = ".clean-lock"
 	// PreviousPrefix precedes the name of the last good image while that is set aside.
 	PreviousPrefix = ".previous-"
 )

@@ -4,6 +4,7 @@ package relpath
 import (
 	"os"
 	"path/filepath"
+	"syscall"
 )
 
 // FromCwd returns name relative to the current directory, or unchanged if that is impossible.
@@ -42,6 +43,19 @@ func JoinAll(dir string, names []string) []string {
 		out[i] = filepath.Join(dir, name)
 	}
 	return out
+}
+
+// Owner returns the user ID of the file that a path leads to, and whether there is such a file.
+func Owner(name string) (uid int, exists bool) {
+	info, err := os.Stat(name)
+	if err != nil {
+		return 0, false
+	}
+	stat, ok := info.Sys().(*syscall.Stat_t)
+	if !ok {
+		return 0, false
+	}
+	return int(stat.Uid), true
 }
 
 // IsDir reports whether a path leads to a directory.

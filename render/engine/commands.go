@@ -23,7 +23,8 @@ type CommandOptions struct {
 	Configs string
 	// Images is the directory for the images, by default `artifacts`.
 	Images string
-	// Program starts Image Customizer, by default `imagecustomizer`. It is text for a shell and is printed as it is.
+	// Program starts Image Customizer, by default `imagecustomizer`. It is text for a shell and is printed as it is,
+	// unless it is only `docker` or `podman`, which is completed.
 	Program string
 	// Extra are arguments for every call. The names of each cell, such as `${arch}`, are filled in.
 	Extra []render.Arg
@@ -36,8 +37,8 @@ type CommandOptions struct {
 // Its method Print writes them to an io.Writer, in the format of the options.
 type CallList = commands.List
 
-// Call builds one image. Its fields are those of `tailor commands --format json`: Slug, Arch, Digest, Output, Args and
-// Parents.
+// Call builds one image. Its fields are those of `tailor commands --format json`: Slug, Arch, Digest, Output, Args,
+// Parents and Program.
 type Call = commands.Call
 
 // Commands returns the call of Image Customizer for each selected cell. Without c.Configs, the calls read the output

@@ -55,6 +55,7 @@ type File struct {
 func Workspace(template, name string) (files, schemas []File, next [][]string) {
 	next = [][]string{
 		{"tailor render", "write every config to out/"},
+		{"tailor build", "build the image into artifacts/, with Docker"},
 		{"tailor add axis edition home pro", "turn it into two configs, one for each edition"},
 	}
 	files, kinds := []File{file("tailor.yaml", "tailor.yaml", name)}, schema.Names
@@ -72,7 +73,10 @@ func Workspace(template, name string) (files, schemas []File, next [][]string) {
 				files = append(files, file(t, name+strings.TrimPrefix(t, "advanced"), name))
 			}
 		}
-		next = [][]string{{"tailor explain " + name + "_pro_arm64_cosi", "show what this config is made of"}, next[0]}
+		next = [][]string{
+			{"tailor explain " + name + "_pro_arm64_cosi", "show what this config is made of"}, next[0],
+			{"tailor build -s edition=home", "build one image into artifacts/, with Docker"},
+		}
 	}
 	return files, forEditors(kinds...), next
 }

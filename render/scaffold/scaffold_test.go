@@ -25,7 +25,7 @@ func TestTemplatesFitTheirSchemas(t *testing.T) {
 	for _, template := range scaffold.Names {
 		more, _, next := scaffold.Workspace(template, "null")
 		files = append(files, more...)
-		if len(next) != 2 {
+		if len(next) != 3 {
 			t.Errorf("%s has %d commands to go on with", template, len(next))
 		}
 	}

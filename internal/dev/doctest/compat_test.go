@@ -187,6 +187,8 @@ func TestCompatArtifacts(t *testing.T) {
 			r.run(0, "rm -rf ../changed && cp -Rp ../chain ../changed && cd ../changed && echo new >"+name+" && "+build+
 				" && grep core log")
 		}
+		r.run(0, "rm -rf ../changed && cp -Rp ../chain ../changed && cd ../changed && tailor clean --old && ls artifacts/*.raw"+
+			" && tailor clean && test -z \"$(ls artifacts)\"")
 		r.run(0, "cd ../chain && rm -r out && "+strings.Replace(build, " --ic", " -n --ic", 1)+" 2>&1 | grep '2 current'")
 		r.run(0, "cd ../chain && "+build+" && touch base.raw rpms/* tools/* && "+build+" && test ! -e log")
 	})

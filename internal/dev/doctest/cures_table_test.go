@@ -167,7 +167,7 @@ var cures = map[string][]cure{
 	"T0703": {addFlag(quote(1).in("%s other"))},
 	"T0708.2": {
 		steps(installMock("customizer"), replace("--ic imagecustomiser", quote(1).in("%s customizer"))),
-		steps(omit(quote(1).in("%s imagecustomiser")), before(helpBlock), installMock("docker")),
+		steps(installMock("docker"), replace("--ic imagecustomiser", quote(2))),
 	},
 
 	// Assets, output directories and builds.

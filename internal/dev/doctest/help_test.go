@@ -17,7 +17,7 @@ var helpExample = regexp.MustCompile(`(?m)^ {6}((?:tailor|source|echo|mkdir) .*?
 const helpSetup = `
 tailor init gizmo advanced
 git init -q && git add . && git commit -q -m one && git tag v1.2
-echo 'base: { path: "base-${arch}.vhdx" }' >>gizmo/image.yaml
+echo 'outputs: [{ format: cosi, cosiCompressionLevel: 15 }]' >>gizmo/image.yaml
 git commit -q -a -m two && git tag v1.3
 mkdir bin old
 echo 'os: { hostname: hub }' >old/hub.yaml

@@ -12,6 +12,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"tailor/internal/cli"
+	"tailor/internal/dev/isolate"
 )
 
 const (
@@ -25,7 +26,7 @@ var update = flag.Bool("update", false, "rewrite the output that the console blo
 
 // TestMain puts this very program on the PATH as `tailor`.
 func TestMain(m *testing.M) {
-	testscript.Main(m, map[string]func(){"tailor": func() {
+	testscript.Main(isolate.Tests{M: m}, map[string]func(){"tailor": func() {
 		os.Exit(cli.Main(os.Args, cli.Streams{Out: os.Stdout, Err: os.Stderr}, "0.1.0-dev"))
 	}})
 }

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"testing"
 
+	"tailor/internal/dev/isolate"
 	"tailor/internal/dev/long"
 )
 
@@ -41,7 +42,7 @@ func testMain(m *testing.M) int {
 
 	defer os.RemoveAll(dir)
 
-	return m.Run()
+	return isolate.Tests{M: m}.Run()
 }
 
 // buildTailor returns the path of the program under test. What is tested with it takes long.

@@ -112,6 +112,7 @@ var layers = []layer{
 	{".", []string{"internal/cli"}, "a stub"},
 	{"internal/dev/house", nil, "tests only"},
 	{"internal/dev/long", nil, "tests only"},
+	{"internal/dev/isolate", nil, "tests only"},
 	{"internal/dev/docpage", nil, "tests only"},
 	{"internal/dev/terminal", nil, "tests only"},
 	{"internal/dev/e2e", nil, "tests only"},
@@ -135,7 +136,7 @@ func tasks(names string) []string {
 // writers are the packages that may change the disk.
 var writers = []string{
 	"render/output", "render/internal/checkwith", "internal/revision", "internal/dev/bench/floor", "internal/dev/release",
-	"render/internal/edit/changeset", "render/internal/build",
+	"render/internal/edit/changeset", "render/internal/build", "internal/dev/isolate",
 }
 
 // file is one Go file of the project.

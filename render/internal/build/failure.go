@@ -32,19 +32,24 @@ func (b *builder) buildError(r Result, log string, err error) diag.Diagnostic {
 	case err == nil:
 		d.Message += ": Image Customizer reported success, but `" + r.Output + "` does not exist"
 		d.Help = "if it runs in a container or on another machine, it needs this directory as its working directory"
+		if commands.Engine(b.list) != "" {
+			d.Help = "the engine must run on this machine, or share these directories with it"
+		}
 	case pathErr != nil && pathErr.Path == b.logFile(r.Slug):
 		return b.writeError(pathErr.Path, err)
 	case !hasRun:
 		d.Message += ": " + err.Error()
 		return d
 	// sudo prints the latter
+	case commands.Engine(b.list) != "":
+		b.addContainerCause(&d, exit, r, log)
 	case exit.ExitCode() == exitNotFound, strings.HasSuffix(log, ic.Program+": command not found"):
 		d = b.missingProgramError(d.Message + ", because a program is missing")
 	default:
 		b.addCause(&d, exit, log)
 	}
 	if log != "" {
-		d.Notes = []string{"the end of " + b.logFile(r.Slug) + ":\n" + subprocess.Shorten(log)}
+		d.Notes = append(d.Notes, "the end of "+b.logFile(r.Slug)+":\n"+subprocess.Shorten(log))
 	}
 	if note := lastGoodNote(r); note != "" {
 		d.Notes = append(d.Notes, note)
@@ -63,7 +68,11 @@ func (b *builder) addCause(d *diag.Diagnostic, exit *exec.ExitError, log string)
 	if regexp.MustCompile(`(?i)no space left on device|disk quota exceeded`).MatchString(log) {
 		// Image Customizer deletes its scratch files when it fails, so the disk need not be full any more.
 		d.Message += ", because a disk is full"
-		d.Help = freeSpace + "; if that disk has enough, a partition of the image is too small"
+		d.Help = freeSpace
+		if commands.Engine(b.list) != "" {
+			d.Help = "free some space on the disk of the engine, or use another one with `-- " + ic.FlagBuildDir + " DIR`"
+		}
+		d.Help += "; if that disk has enough, a partition of the image is too small"
 		return
 	}
 	d.Message += " with " + exit.String()

@@ -20,12 +20,8 @@ const forcedReason = "it was forced"
 func (b *builder) predict(ctx context.Context) {
 	how := commands.Invocation{Mode: commands.ModeCheck, IsStale: b.IsStale}
 	if b.DryRun {
-		scratch, err := os.MkdirTemp("", "tailor-")
-		if err == nil {
-			defer os.RemoveAll(scratch) //nolint:errcheck // it only has checksums
-		} else {
-			scratch = os.DevNull // then a shared base is read for each image
-		}
+		scratch, remove := makeScratchDir()
+		defer remove()
 		how.Scratch = scratch
 	}
 	calls := b.list.Calls
@@ -44,8 +40,27 @@ func (b *builder) predict(ctx context.Context) {
 	}
 }
 
-// status returns the answer of the script for c.
+// makeScratchDir returns a directory for the checksums of a dry run, and a function that removes it.
+func makeScratchDir() (dir string, remove func()) {
+	dir, err := os.MkdirTemp("", "tailor-")
+	if err != nil {
+		return os.DevNull, func() {} // then a shared base is read for each image
+	}
+	return dir, func() { _ = os.RemoveAll(dir) }
+}
+
+// status returns the answer of the script for c. An image that an installed Image Customizer has built remains current
+// on a machine where tailor would have to use a container instead.
 func (b *builder) status(ctx context.Context, c commands.Call, how commands.Invocation) string {
+	status := b.askScript(ctx, c, how)
+	if installed, ok := commands.Installed(c); ok && status != commands.StatusCurrent && exists(c.Output) &&
+		b.askScript(ctx, installed, how) == commands.StatusCurrent {
+		return commands.StatusCurrent
+	}
+	return status
+}
+
+func (b *builder) askScript(ctx context.Context, c commands.Call, how commands.Invocation) string {
 	out, _ := exec.CommandContext(ctx, "sh", commands.ShellArgs(b.list, c, how)...).Output() // a build shows the error
 	return strings.TrimSuffix(string(out), "\n")
 }

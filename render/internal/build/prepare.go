@@ -10,11 +10,11 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"syscall"
 
 	"golang.org/x/sys/unix"
 
 	"tailor/internal/diag"
+	"tailor/internal/ic"
 	"tailor/internal/layout"
 	"tailor/internal/relpath"
 	"tailor/internal/shell"
@@ -26,39 +26,67 @@ import (
 
 // This file has what is checked and created before the first build starts.
 
-// checkProgram reports a missing program: as an error, or in a dry run as a warning.
-func (b *builder) checkProgram(ctx context.Context) {
+// prepare reports whether the builds can start, and creates their directories. In a dry run, it only warns.
+func (b *builder) prepare(ctx context.Context) bool {
+	if b.countInState(Outdated) > 0 && b.checkProgram(ctx) && commands.Engine(b.list) != "" {
+		b.checkEngine(ctx)
+	}
+	if b.DryRun {
+		return true
+	}
+	if b.report.HasErrors() || ctx.Err() != nil {
+		return false
+	}
+	if b.countInState(Current) < len(b.results) {
+		if !b.makeDirectories() || !b.checkWritable() {
+			return false
+		}
+		b.lockImages(ctx)
+	}
+	return b.checkChecksumsFile()
+}
+
+// checkProgram reports whether the program exists. A missing one is an error, or in a dry run a warning.
+func (b *builder) checkProgram(ctx context.Context) bool {
 	name := strings.Fields(b.Program.Value)[0]
 	isPlain, _ := regexp.MatchString(`^[\w./+-]+$`, name)
 	if !isPlain || exec.CommandContext(ctx, "sh", "-c", `command -v -- "$1"`, "sh", name).Run() == nil {
 		name = commands.MissingProgram(b.list)
 	}
 	if name == "" {
-		return
+		return true
 	}
 	d := b.missingProgramError("cannot find the program `" + name + "`")
 	if b.DryRun {
 		d.Severity = diag.Warning
 	}
 	b.report.Add(d)
+	return false
 }
 
 func (b *builder) missingProgramError(message string) diag.Diagnostic {
-	otherwise := "run it in a container"
-	if !b.Program.Span.IsZero() { // `--ic` would win over the variable
-		otherwise = "omit that flag and " + otherwise
+	d := diag.New(render.CodeNoProgram, b.Program.Span, message,
+		"install Image Customizer and name it with `--ic`, or write `--ic docker` to use its container")
+	switch {
+	case commands.Engine(b.list) != "":
+		d.Help = "install it, or name another engine or Image Customizer itself with `--ic`"
+		return d
+	case b.Program.Value == ic.Program && b.Program.Span.IsZero():
+		d.Help = "install Docker or Podman, and tailor uses the container of Image Customizer; " +
+			"or install Image Customizer itself"
 	}
-	return diag.New(render.CodeNoProgram, b.Program.Span, message,
-		"install Image Customizer and name it with `--ic`, or "+otherwise+":\n"+b.ContainerHelp)
+	d.Notes = []string{"with Docker, each build is\n" +
+		"docker run --rm --privileged ... --entrypoint " + ic.Program + " " + b.Container + " ..."}
+	return d
 }
 
 // makeDirectories creates the directories for the images and the logs, and reports whether that succeeded. A new images
 // directory gets a .gitignore that ignores everything.
 func (b *builder) makeDirectories() bool {
 	_, statErr := os.Lstat(b.Images)
-	for _, dir := range []string{b.Images, filepath.Dir(b.logFile("any"))} {
+	for _, dir := range []string{b.Images, filepath.Dir(b.logFile("any")), filepath.Join(b.Images, layout.BuildRecords)} {
 		flag := "--images-dir"
-		if dir != b.Images && b.Logs != "" {
+		if dir == filepath.Clean(b.Logs) && dir != b.Images {
 			flag = "--log-dir"
 		}
 		if err := os.MkdirAll(dir, 0o777); err != nil {
@@ -115,10 +143,6 @@ func (b *builder) pathsToOwn(name string) []string {
 }
 
 func belongsToRoot(name string) bool {
-	info, err := os.Stat(name)
-	if err != nil {
-		return false
-	}
-	stat, ok := info.Sys().(*syscall.Stat_t)
-	return ok && stat.Uid == 0
+	owner, exists := relpath.Owner(name)
+	return exists && owner == 0
 }

@@ -6,9 +6,7 @@ import (
 	"io"
 	"maps"
 	"os"
-	"path/filepath"
 	"slices"
-	"strings"
 
 	"tailor/internal/diag"
 	"tailor/internal/layout"
@@ -18,9 +16,7 @@ import (
 // The script knows only that a digest has changed. To say what is behind that, tailor keeps the parts of the digest in
 // a file beside the record. The file decides nothing: without it, only the reason is less precise.
 
-func (b *builder) partsFile(c commands.Call) string {
-	return strings.TrimSuffix(commands.RecordOf(b.list, c), layout.RecordSuffix) + ".digest.json"
-}
+func (b *builder) partsFile(c commands.Call) string { return b.besideRecord(c, layout.PartsSuffix) }
 
 // saveParts stores the parts of the digest of c, whose image is up to date, unless they are stored already.
 func (b *builder) saveParts(c commands.Call) {
@@ -28,13 +24,8 @@ func (b *builder) saveParts(c commands.Call) {
 	if hasPrefix(name, `{"digest":"`+c.Digest) {
 		return
 	}
-	file, err := os.CreateTemp(filepath.Dir(name), ".digest-")
-	if err != nil {
-		return
-	}
-	err = json.NewEncoder(file).Encode(commands.PartsOf(c))
-	if cmp.Or(err, file.Chmod(0o644), file.Close()) != nil || os.Rename(file.Name(), name) != nil {
-		_ = os.Remove(file.Name())
+	if text, err := json.Marshal(commands.PartsOf(c)); err == nil {
+		store(name, string(text)+"\n")
 	}
 }
 

@@ -75,7 +75,8 @@ func TestFilledByRoot(t *testing.T) {
 		{"ic", Call{Output: "images/pxe", isDir: true}, ""},
 	} {
 		l := List{options: Options{Program: tt.program, Images: "images"}}
-		if got := strings.Join(l.rootOwnedDirs(tt.call), " "); got != tt.want {
+		_, owned := l.chownCommand(tt.call)
+		if got := strings.Join(owned, " "); got != tt.want {
 			t.Errorf("%+v: got %q", tt, got)
 		}
 	}

@@ -22,7 +22,7 @@ var unsupportedKeys = []struct{ key, help string }{
 	{signingKey, "the image will not be signed, so sign it in a separate step"},
 	{"injectFiles", "run `" + ic.Program + " inject-files` in a separate step"},
 	{"toolsDir", "prepare the directory yourself, and add `-- " + ic.FlagToolsDir + " DIR` at the end of the command"},
-	{"toolchain", "use `--ic` to run that version of Image Customizer"},
+	{toolchainKey, "add `--ic docker` to build in that container"},
 }
 
 // warnIgnored warns of a setting that has no effect on the call. It does nothing for [Check].
@@ -100,7 +100,8 @@ func (p *Planner) checkUnsupportedKeys() []diag.Diagnostic {
 func (p *Planner) unsupportedKeysIn(document *yamltree.Node) []diag.Diagnostic {
 	var out []diag.Diagnostic
 	for _, setting := range unsupportedKeys {
-		if at, isOn := findEnabledKey(document, setting.key); isOn && (setting.key != signingKey || !p.RefuseUnsigned) {
+		isHandled := setting.key == signingKey && p.RefuseUnsigned || setting.key == toolchainKey && p.program.engine != ""
+		if at, isOn := findEnabledKey(document, setting.key); isOn && !isHandled {
 			out = append(out, newWarning(ic.CodeIgnored, at, "`"+setting.key+"` is unsupported and ignored", setting.help))
 		}
 	}

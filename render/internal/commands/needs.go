@@ -99,6 +99,7 @@ func (l *List) missingInputError(c Call, n need) diag.Diagnostic {
 	case !n.isRequired:
 		d.Severity = diag.Warning
 		d.Notes = []string{"the image is built without it"}
+	case l.program.engine != "":
 	case l.program.isLocal && filepath.IsAbs(n.path):
 		d.Notes = []string{"if your `" + ic.Program + "` is a wrapper that sees this path, turn off " + string(d.Code)}
 	case l.program.seesWorkDir && !filepath.IsAbs(n.path):

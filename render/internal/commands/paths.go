@@ -51,6 +51,11 @@ func (p *Planner) relToWorkDir(name string) string {
 	return argPath(cmp.Or(rel, name))
 }
 
+// realPath returns the absolute path of name, which starts at the current directory, with symlinks resolved.
+func (p *Planner) realPath(name string) string {
+	return render.WithoutLinks(relpath.Resolve(p.workDir, name))
+}
+
 // argPath joins parts into a path, and prefixes it with `./` if it starts with a dash, so that no program reads it as a
 // flag.
 func argPath(parts ...string) string {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"tailor/internal/layout"
+	"tailor/render"
 )
 
 // This file knows where the script keeps the results and records of builds. docs/internals/builds.md describes them.
@@ -49,6 +50,9 @@ func PartsOf(c Call) DigestParts {
 	}
 	return parts
 }
+
+// CellOf returns the cell that c builds, and its output.
+func CellOf(c Call) (*render.Cell, render.Output) { return c.config.Cell, c.config.Output }
 
 // lastRecord returns the path of the record of the last build of the cell, whatever the name of its image was.
 func (l *List) lastRecord(c Call) string {

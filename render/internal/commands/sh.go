@@ -23,6 +23,9 @@ func (l *List) printShell(w io.Writer) {
 			}
 		}
 	}
+	if l.program.engine != "" {
+		fmt.Fprintln(w, resolveWorkDir)
+	}
 	if len(l.Calls) > 0 { // if Image Customizer made the directory, it would belong to root
 		fmt.Fprintln(w, "mkdir -p", shell.Quote(argPath(l.options.Images, layout.BuildDirs)))
 	}
@@ -33,10 +36,13 @@ func (l *List) printShell(w io.Writer) {
 		if c.isDir { // Image Customizer would keep the files of an earlier build. One that root owns can only be renamed.
 			fmt.Fprintf(w, "rm -rf %s 2>/dev/null || mv %[1]s %[1]s.old.$$\n", shell.Quote(c.Output))
 		}
-		call := l.options.Program + " " + shell.Join(c.Args) + " </dev/null"
-		if dirs := l.rootOwnedDirs(c); dirs != nil {
-			chown := `sudo -n chown -hR "$(id -u):$(id -g)" ` + shell.Join(dirs) + " 2>/dev/null || :"
-			call += " || { t_status=$?; " + chown + "; exit $t_status; }\n" + chown
+		if c.container.outputDirs != nil {
+			fmt.Fprintln(w, "mkdir -p", shell.Join(c.container.outputDirs))
+		}
+		call := l.programOf(c) + " " + shell.Join(c.Args) + " </dev/null"
+		if chown, owned := l.chownCommand(c); owned != nil { // also after a failure
+			call += " && t_status=0 || t_status=$?\n" + chown + " " + shell.Join(owned) + " 2>/dev/null || :\n" +
+				`[ "$t_status" = 0 ] || exit "$t_status"`
 		}
 		fmt.Fprintln(w, call)
 	}
@@ -51,6 +57,9 @@ func (l *List) setupSteps(c Call) (steps [][]string) {
 	}
 	if c.pullsHostArch {
 		steps = append(steps, []string{"check_arch", c.Slug, c.Arch, l.program.runner})
+	}
+	if c.container.inputs != nil {
+		steps = append(steps, append([]string{"check_mounts", c.Slug}, c.container.inputs...))
 	}
 	for _, g := range c.generated {
 		step := []string{"copy_files", argPath(l.options.Images), configs, "keep-newer", g.path, g.copyPath}

@@ -22,6 +22,11 @@ type program struct {
 	// relative paths.
 	isLocal, seesWorkDir bool
 
+	// engine is the name of a container engine, if the command is nothing more than that. tailor then completes it.
+	engine string
+	// runArgs are the words after `docker run`, if the command is such a line.
+	runArgs []string
+
 	effective     string   // the command without the flags that do not change the image
 	files         []string // the words that name Image Customizer or a wrapper for it
 	needed        string   // a word that must name a program, or the command will fail; may be ""
@@ -37,6 +42,9 @@ const (
 	unknownRunner = "unknown" // a wrapper, a remote machine and a variable can give any architecture
 )
 
+// Engines are the container engines whose command tailor completes, in the order in which it looks for them.
+var Engines = []string{"docker", "podman"}
+
 var (
 	// launchers start the rest of the command on this machine. Each is mapped to its flags whose value is not a number.
 	launchers = map[string][]string{
@@ -46,7 +54,6 @@ var (
 	}
 	// interpreters run the file that follows them.
 	interpreters = []string{"sh", "bash", "dash", "zsh", "python", "python3", "perl"}
-	engines      = []string{"docker", "podman"}
 	// mountFlags and placeFlags belong to a container engine. They only say where, and as whom, a container runs.
 	mountFlags = []string{"-v", "--volume", "--mount"}
 	placeFlags = append([]string{"-w", "--workdir", "-u", "--user", "--name", "--label", "--cidfile"}, mountFlags...)
@@ -137,7 +144,7 @@ func (p *program) addVariable(name string) {
 func neutralValues(text string, words []*syntax.Word) (values []*syntax.Word) {
 	isEngine := false
 	for i, word := range words {
-		isEngine = isEngine || slices.Contains(engines, programName(textOf(text, word)))
+		isEngine = isEngine || slices.Contains(Engines, programName(textOf(text, word)))
 		flag, _, isJoined := strings.Cut(textOf(text, word), "=")
 		isPlace := isEngine && slices.Contains(placeFlags, flag)
 		switch {
@@ -187,9 +194,9 @@ func (p *program) classify(text string, call *syntax.CallExpr, isAlone bool) {
 			p.runner = onHost
 			p.isLocal, p.seesWorkDir = true, true
 		}
-	case slices.Contains(engines, name):
-		if isAlone && len(words) > 1 && words[1] == "run" && !strings.Contains(strings.Join(prefix, " "), "DOCKER_") {
-			p.classifyContainer(words[2:])
+	case slices.Contains(Engines, name):
+		if isAlone {
+			p.classifyEngine(prefix, words)
 		}
 	case name != "ssh":
 		p.files = wrapperFiles(words)
@@ -242,9 +249,22 @@ func (p *program) skipLaunchers(words []string) int {
 	return len(words)
 }
 
+// classifyEngine examines words, which start with a container engine. prefix has the launchers before them. A file in
+// the workspace that is named like an engine is a wrapper.
+func (p *program) classifyEngine(prefix, words []string) {
+	switch {
+	case len(words) == 1 && (path.IsAbs(words[0]) || !strings.Contains(words[0], "/")):
+		p.engine = programName(words[0])
+		p.isLocal, p.seesWorkDir = true, true
+	case len(words) > 1 && words[1] == "run" && !strings.Contains(strings.Join(prefix, " "), "DOCKER_"):
+		p.classifyContainer(words[2:])
+	}
+}
+
 // classifyContainer examines the words after `docker run`. A second mount may supply files that this machine has at
 // another path.
 func (p *program) classifyContainer(words []string) {
+	p.runArgs = words
 	mounts := 0
 	for i, word := range words {
 		flag, _, _ := strings.Cut(word, "=")
@@ -253,10 +273,15 @@ func (p *program) classifyContainer(words []string) {
 		}
 	}
 	p.seesWorkDir = mounts <= 1
-	plain := strings.NewReplacer("$PWD", "", "${PWD}", "", "$(pwd)", "", "`pwd`", "").Replace(strings.Join(words, " "))
+	plain := replaceWorkDir(strings.Join(words, " "), "")
 	if !strings.ContainsAny(plain, "$`") && !strings.Contains(plain, "--platform") && !strings.Contains(plain, "--arch") {
 		p.runner = inContainer
 	}
+}
+
+// replaceWorkDir replaces each of the ways to write the current directory in a command.
+func replaceWorkDir(text, with string) string {
+	return strings.NewReplacer("$PWD", with, "${PWD}", with, "$(pwd)", with, "`pwd`", with).Replace(text)
 }
 
 // wrapperFiles returns the words that may name the wrapper which words start, and Image Customizer. It leaves out a

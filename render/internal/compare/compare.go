@@ -3,12 +3,14 @@
 package compare
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
 	"strings"
 
 	"tailor/internal/diag"
+	"tailor/internal/ic"
 	"tailor/internal/revision"
 	"tailor/internal/source"
 	"tailor/internal/work"
@@ -96,8 +98,21 @@ func (s *Comparison) Affected(ctx context.Context, c Range) (*Effect, error) {
 	if err != nil || s.Failed() {
 		return nil, err
 	}
-	slugs, removed := diff.Affected(from.Cells, to.Cells)
+	slugs, removed := affectedSince(from, to.Plan, to.Cells)
 	return &Effect{Slugs: slugs, Removed: removed}, nil
+}
+
+// affectedSince is like [diff.Affected] for cells, which are those of plan. But another `build.container` affects all
+// of them. It is no part of their digests, because it means nothing to an installed Image Customizer.
+func affectedSince(from *Side, plan *render.Plan, cells []diff.Cell) (affected, removed []string) {
+	affected, removed = diff.Affected(from.Cells, cells)
+	container := func(plan *render.Plan) string {
+		return cmp.Or(plan.Workspace().Settings.Container.Value, ic.Container)
+	}
+	if from.Plan != nil && plan != nil && container(from.Plan) != container(plan) {
+		affected, _ = diff.Affected(nil, cells)
+	}
+	return affected, removed
 }
 
 // Since renders past, a revision or a directory, and the working tree, and returns them as the two sides.
@@ -231,7 +246,7 @@ func (s *Comparison) KeepChanged(ctx context.Context, plan *render.Plan, since r
 	if err != nil || s.Failed() {
 		return err
 	}
-	affected, _ := diff.Affected(from.Cells, cells)
+	affected, _ := affectedSince(from, plan, cells)
 	plan.Keep(load.SlugSet(affected))
 	return nil
 }

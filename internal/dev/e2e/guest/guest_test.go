@@ -28,13 +28,15 @@ import (
 // TestWholeImages has testdata/job.sh run the Makefile of the manual and `tailor build` several times, and reads what
 // they built.
 func TestWholeImages(t *testing.T) {
-	long.Test(t)
-	guest := os.Getenv("TAILOR_GUEST")
-	if guest == "" {
-		t.Skip("TAILOR_GUEST is not set: it must hold the directory that .ci/guest has filled")
+	guest := findGuest(t)
+	dir := job(t, "job.sh", "bin/imagecustomizer", "workspace", "versioned")
+	block := regexp.MustCompile("(?s)```makefile\n(.*?)```").FindSubmatch(read(t, "../../../../docs/how-to/build-step.md"))
+	if block == nil {
+		t.Fatal("build-step.md has no Makefile")
 	}
-	t.Setenv("PATH", os.Getenv("PATH")+":/usr/sbin") // e2fsprogs
-	seen := boot(t, guest, job(t))
+	makefile := dir + "/workspace/Makefile"
+	check(t, os.WriteFile(makefile, append(block[1], read(t, makefile)...), 0o644))
+	seen := boot(t, guest, dir)
 
 	const core, app = "core_amd64_vhdx.vhdx", "app_amd64_cosi.cosi"
 	const disk, solo = "disk_amd64_qcow2.qcow2", "solo_amd64_raw.raw"
@@ -64,25 +66,44 @@ func TestWholeImages(t *testing.T) {
 	}
 }
 
-// job returns a directory with the programs, the workspace and the script for the guest.
-func job(t *testing.T) string {
+// TestContainer has testdata/container.sh build with Docker and Podman, on a machine without Image Customizer.
+func TestContainer(t *testing.T) {
+	seen := boot(t, findGuest(t), job(t, "container.sh", "container/usr/bin/imagecustomizer", "contained"))
+	for round, want := range map[string]string{"docker": "hub north hello", "podman": "hub north goodbye"} {
+		if diff := cmp.Diff(map[string]string{"hub": want}, built(t, filepath.Join(seen, round))); diff != "" {
+			t.Errorf("the images of round %q (-want +got):\n%s", round, diff)
+		}
+	}
+}
+
+// findGuest returns the directory of the guest, or skips the test.
+func findGuest(t *testing.T) string {
+	t.Helper()
+	long.Test(t)
+	guest := os.Getenv("TAILOR_GUEST")
+	if guest == "" {
+		t.Skip("TAILOR_GUEST is not set: it must hold the directory that .ci/guest has filled")
+	}
+	t.Setenv("PATH", os.Getenv("PATH")+":/usr/sbin") // e2fsprogs
+	return guest
+}
+
+// job returns a directory for the guest with tailor, and with a script and some workspaces from testdata. Image
+// Customizer is at icPath in it.
+func job(t *testing.T, script, icPath string, workspaces ...string) string {
 	t.Helper()
 	ic, dir := os.Getenv("TAILOR_IC"), t.TempDir()
 	if ic == "" {
 		t.Fatal("TAILOR_GUEST needs TAILOR_IC, the path of an imagecustomizer binary")
 	}
 	run(t, "go", "build", "-o", dir+"/bin/tailor", "tailor")
-	check(t, os.WriteFile(dir+"/bin/imagecustomizer", read(t, ic), 0o755))
-	check(t, os.WriteFile(dir+"/job.sh", read(t, "testdata/job.sh"), 0o644))
-	check(t, txtar.Write(txtar.Parse(read(t, "testdata/workspace.txtar")), dir+"/workspace"))
-	check(t, txtar.Write(txtar.Parse(read(t, "testdata/versioned.txtar")), dir+"/versioned"))
-
-	block := regexp.MustCompile("(?s)```makefile\n(.*?)```").FindSubmatch(read(t, "../../../../docs/how-to/build-step.md"))
-	if block == nil {
-		t.Fatal("build-step.md has no Makefile")
+	check(t, os.MkdirAll(filepath.Dir(filepath.Join(dir, icPath)), 0o755))
+	check(t, os.WriteFile(filepath.Join(dir, icPath), read(t, ic), 0o755))
+	check(t, os.WriteFile(dir+"/job.sh", read(t, "testdata/"+script), 0o644))
+	check(t, os.WriteFile(dir+"/common.sh", read(t, "testdata/common.sh"), 0o644))
+	for _, name := range workspaces {
+		check(t, txtar.Write(txtar.Parse(read(t, "testdata/"+name+".txtar")), filepath.Join(dir, name)))
 	}
-	makefile := dir + "/workspace/Makefile"
-	check(t, os.WriteFile(makefile, append(block[1], read(t, makefile)...), 0o644))
 	return dir
 }
 

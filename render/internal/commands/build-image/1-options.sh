@@ -4,7 +4,8 @@
 #   build-image.sh MODE SLUG IMAGE DIGEST [OPTION]... -- PROGRAM ARGUMENT...
 #
 # MODE is "check" to print "current", "restore" or the reason to build the image, "update" to act
-# on that answer, or "build" to build the image in any case. PROGRAM is text for a shell.
+# on that answer, or "build" to build the image in any case. The mode "list" is for tailor clean,
+# see list_own_images. PROGRAM is text for a shell.
 # No path has a line break, so lists are split at line breaks.
 # shellcheck disable=SC2086 # the lists are meant to be split
 # shellcheck disable=SC2030,SC2031 # subshells set variables for themselves on purpose
@@ -90,7 +91,7 @@ shift 4
 call="" old_call="" configs="" config="" versioned="" search=${PATH-} has_program=""
 facts="" # lines of the record that are not about the content of a file
 inputs="" copies="" stale=$IFS sides="" parents="" arch="" runner="" cache="" download="" lock=""
-owned="" log="" scratch=""
+owned="" chown="" mounted="" made="" workspace=.. log="" scratch=""
 while [ "$1" != -- ]; do
   case $1 in
   --call) call=$2 ;;                       # HASH: of PROGRAM and the flags that the user added
@@ -100,6 +101,7 @@ while [ "$1" != -- ]; do
   --config) config=$2 ;;                   # FILE: the config of this cell
   --path) expand "$2"; search=$expanded ;; # WORD: the PATH that PROGRAM sets
   --program) add_program "$2" ;;
+  --container) facts="${facts}container - $2$IFS" ;;
   --variable) add_variable "$2" ;;
   --given) add_given "$2" ;;
   --input) add_input "$2" "$3" "$4"; shift 2 ;;
@@ -111,7 +113,11 @@ while [ "$1" != -- ]; do
   --arch) arch=$2 runner=$3; shift ;;      # ARCH RUNNER: see check_arch
   --cache) cache=$2 download=$3; shift ;;  # DIR NAME: the cache for a base from a registry
   --lock) lock=$2 ;;                       # NAME: builds with the same lock run one at a time
-  --own) owned=$owned$2$IFS ;;             # DIR: sudo fills it, and the user gets it afterwards
+  --mount) mounted=$mounted$2$IFS ;;       # PATH: an input that the container mounts
+  --mkdir) made=$made$2$IFS ;;             # DIR: the container fills it
+  --own) owned=$owned$2$IFS ;;             # PATH: root writes it, and the user gets it afterwards
+  --chown) chown=$2 ;;                     # TEXT: the command that does so
+  --workspace) workspace=$2 ;;             # DIR: its root, from the directory of the images
   --log) log=$2 ;;                         # FILE: gets the output; messages go to descriptor 3
   --scratch) scratch=$2 ;;                 # DIR: for a dry run, which writes nowhere else
   --stale) stale=$stale$2$IFS ;;           # PATH: a copy that tailor render would change
@@ -130,4 +136,6 @@ cell=$state/.cells/$slug
 record=$cell/${image##*/}.record
 last_record=$state/$slug    # a copy of the latest record of the cell, whatever the name of its image
 unfinished=$cell/unfinished # exists from the start of a build until the cell has a good image again
+# While this file exists, whatever has the name of the image is an unfinished one.
+leftover_mark=$cell/${image##*/}.leftover
 

@@ -96,7 +96,7 @@ add_packages() {
 }
 
 # Usually nothing has been touched since the image was last found to be current.
-if [ "$mode" != build ] && [ -r "$cell/summary" ] && read -r seen <"$cell/summary" &&
+if [ "$mode" != build ] && [ "$mode" != list ] && [ -r "$cell/summary" ] && read -r seen <"$cell/summary" &&
   [ "$seen" = "$(summary)" ]; then
   [ "$mode" != check ] || echo current
   exit 0

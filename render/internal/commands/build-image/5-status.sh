@@ -35,6 +35,7 @@ changed_input() {
   "base "*) echo "the base image changed" ;;
   "parent "* | "packed "*) echo "its parent ${name%%/*} changed" ;;
   "program "*) printf "%s\n" "the program $name changed" ;;
+  "container "*) echo "the container changed" ;;
   "variable "*) echo "the variable $name changed" ;;
   "rewritten "*) printf "%s\n" "$name changed during the last build" ;;
   "edited "*) printf "%s\n" "it was built from an edited $configs/$name" ;;
@@ -132,8 +133,22 @@ remember_summary() {
 
 distrust_summary() { distrust_if_fresh "$cell/summary" "$3"; }
 
-if [ "$mode" = check ]; then
-  status
-  exit
-fi
+# Prints "image" and "previous" if those files are what a build has left there. An old record has no
+# checksum of the image, but was written after it.
+list_own_images() {
+  set -- image "$image" previous "$previous"
+  while [ $# != 0 ]; do
+    if [ -s "$record" ]; then
+      [ -e "$2" ] && is_recorded_image "$2" && echo "$1"
+    elif [ -s "$last_record" ] && has_old_record; then
+      [ -e "$2" ] && ! [ "$2" -nt "$last_record" ] && echo "$1"
+    fi
+    shift 2
+  done
+}
+
+case $mode in
+check) status; exit ;;
+list) list_own_images; exit 0 ;;
+esac
 

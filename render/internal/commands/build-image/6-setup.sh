@@ -34,6 +34,19 @@ check_arch() (
   exit 1
 )
 
+# check_mounts SLUG PATH... fails if an input of the container is missing. Docker would create a
+# directory of root in its place.
+check_mounts() (
+  slug=$1
+  shift
+  for input; do
+    case $(LC_ALL=C ls -dL "$input" 2>&1 >/dev/null || :) in *"No such file"*)
+      printf "%s\n" "$slug: $input does not exist" >&2
+      exit 1 ;;
+    esac
+  done
+)
+
 # copy_files IMAGES CONFIGS HOW FROM TO [GLOB] copies files that were made after tailor render to
 # where the config reads them. HOW is "overwrite", or "keep-newer" to keep what the user put there.
 copy_files() (

@@ -17,7 +17,18 @@ wait_for_lock() {
 # remove PATH deletes an image. A directory that belongs to root can only be renamed.
 remove() {
   [ -e "$1" ] || [ -L "$1" ] || return 0
-  rm -rf "$1" 2>/dev/null || mv "$1" "$image.old.$$"
+  rm -rf "$1" 2>/dev/null && return
+  [ -L "$1" ] || chmod -R u+rwX "$1" 2>/dev/null
+  rm -rf "$1" 2>/dev/null && return
+  mv "$1" "$image.old.$$" && : >"$cell/${image##*/}.old.$$.leftover" || return
+  say "$slug: an old image belongs to root, and is now $image.old.$$; tailor clean --old deletes it"
+}
+
+# Keeps tailor clean waiting, or waits for it. All other descriptors are taken.
+lock_images() {
+  [ -e "$state/.clean-lock" ] || touch "$state/.clean-lock" || return
+  exec <"$state/.clean-lock"
+  wait_for_lock -s "tailor clean"
 }
 
 # Tells tailor render that the config is in use, and waits for other builds of this cell and of its
@@ -70,11 +81,11 @@ exit_unless_outdated() {
   [ "$mode" = build ] || reason=$(status)
   case $reason in
   current)
-    rm -f "$unfinished"
+    rm -f "$unfinished" "$leftover_mark"
     exit 0 ;;
   restore)
     remove "$image" && mv "$previous" "$image" || exit
-    rm -f "$unfinished"
+    rm -f "$unfinished" "$leftover_mark"
     status >/dev/null
     say "restored $slug" restored
     exit 0 ;;
@@ -128,19 +139,22 @@ list_for_stamp() {
 }
 
 give_to_user() {
-  for entry in $owned; do sudo -n chown -hR "$(id -u):$(id -g)" "$entry" 2>/dev/null; done
+  set --
+  for entry in $owned; do [ ! -e "$entry" ] || set -- "$@" "$entry"; done
+  [ $# = 0 ] || as_user "$chown \"\$@\" >/dev/null 2>&1" "$@" </dev/null 3>&-
 }
 
 # Ends a build that has failed or was interrupted.
 fail() {
   trap "" HUP INT TERM
   give_to_user
-  remove "$image"
+  remove "$image" && rm -f "$leftover_mark"
   [ -n "$log" ] || [ ! -e "$previous" ] || printf "%s\n" "$slug: the last good image is $previous" >&2
   exit "$1"
 }
 
 cksum </dev/null >/dev/null || exit # without it, changes would go unnoticed
+mkdir -p "$state" && lock_images || exit
 mkdir -p "$cell" "$images/.build" || exit # otherwise root would create them
 [ -e "$record" ] || : >"$record"          # tailor render leaves out the images that have a record
 lock_cell
@@ -149,6 +163,8 @@ make_copies || exit
 exit_unless_outdated
 [ -z "$arch" ] || check_arch "$slug" "$arch" "$runner" || exit
 check_digest "$slug" "$digest" "$configs" "$versioned" || exit
+check_mounts "$slug" $mounted || exit
+[ -z "$made" ] || mkdir -p $made || exit
 [ -z "$log" ] || { : >"$log"; echo "building $slug"; }
 say "building $slug: $reason" "building $reason"
 set_killed_build_aside
@@ -157,6 +173,9 @@ set_image_aside || exit
 # From here on, a failure leaves no image. After a signal, both shells wait for PROGRAM to end.
 trap "fail 130" HUP INT TERM
 [ -e "$unfinished" ] || : >"$unfinished"
+: >"$leftover_mark"
+printf "%s\n" "$workspace" >"$cell/workspace"
+rm -f "$cell/requested"
 stamps=$(current_stamps)
 described=$(describe_inputs)
 as_user "export TAILOR_IN_BUILD=1; { $program \"\$@\"$IFS} 4<&- 5<&- 6<&- 7>&- 8>&- 9>&-" "$@" </dev/null 3>&- ||
@@ -165,7 +184,7 @@ trap "" HUP INT TERM # the rest takes seconds, and the image has taken minutes
 check_digest "$slug" "$digest" "$configs" "$versioned" || fail 1 # another render may have come between
 give_to_user
 [ -z "$cache" ] || touch "$mark"
-[ -e "$image" ] || exit 0
+[ -e "$image" ] || { rm -f "$leftover_mark"; exit 0; }
 
 # If an input was written during the build, nobody knows what the image has. A line that no input
 # will ever match makes it out of date.
@@ -177,7 +196,7 @@ esac
 edits=$(describe_edits)
 write_record "$described${edits:+$IFS$edits}" || fail 1
 remove "$previous"
-rm -f "$unfinished"
+rm -f "$unfinished" "$leftover_mark"
 seen=$(summary)
 if [ "$stamps" = "$(current_stamps)" ]; then remember_summary "$seen" 2>/dev/null; fi
 exit 0

@@ -7,6 +7,11 @@ matrix:
   edition: [home, pro, lab]
   arch: [amd64, arm64]
 
+# The image to start from, which Image Customizer downloads. To use a file instead, write
+# `base: { path: "base-${arch}.vhdx" }`, with a path from this directory, and remove `input-image-oci` below.
+base:
+  azureLinux: { variant: minimal-os, version: "3.0" }
+
 # Values for ${...}. Fragments may change them, as by-edition/pro.yaml does.
 params:
   product: NAME
@@ -20,6 +25,7 @@ merge:
 
 # Below `config:` are the keys of Image Customizer. Your editor completes them, and `tailor validate` checks them.
 config:
+  previewFeatures: [input-image-oci] # for a base from a registry
   # The content of the file goes here. Its path starts at this directory.
   storage:
     $include: layouts/disk.yaml

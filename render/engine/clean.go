@@ -1,0 +1,98 @@
+package engine
+
+import (
+	"cmp"
+	"context"
+	"os"
+	"slices"
+	"strings"
+
+	"tailor/internal/layout"
+	"tailor/matrix"
+	"tailor/render"
+	"tailor/render/internal/build"
+	"tailor/render/internal/commands"
+	"tailor/render/internal/load"
+)
+
+// CleanOptions are the options of [Clean]. Paths start at the current directory.
+type CleanOptions struct {
+	// Images and Logs are the directories that [BuildOptions] has named.
+	Images, Logs string
+	// Program is as in [BuildOptions]. If it starts with sudo or is a container engine, Clean uses that for files that
+	// belong to root.
+	Program render.Arg
+	// Old keeps the last build of each cell that the workspace still has.
+	Old bool
+	// DryRun deletes nothing, and only finds out what would be deleted.
+	DryRun bool
+}
+
+// Deleted is an image, a log or a directory of scratch files. Its fields are its Path, and the Size of the space that
+// it took, in bytes.
+type Deleted = build.Deleted
+
+// Clean deletes the images of the selected cells, with their records, logs and scratch files, and returns what it has
+// deleted. [Options.Names] may also name images and cells that the workspace no longer has. Clean waits for running
+// builds, and deletes only what a build has recorded.
+func Clean(ctx context.Context, o Options, c CleanOptions) ([]Deleted, Diagnostics) {
+	r := newRun(ctx, o)
+	deleted, err := r.clean(c)
+	_, problems := finish(r, deleted, err)
+	return deleted, problems // also after an interrupt, because they are gone
+}
+
+// clean has the steps of [Clean].
+func (r *run) clean(c CleanOptions) ([]Deleted, error) {
+	if os.Getenv(inBuildVariable) != "" && !c.DryRun {
+		r.usageError(r.Origin, "`tailor clean` would wait for the build that has started it", "run it after the build")
+	}
+	if err := r.open(); err != nil {
+		return nil, err
+	}
+	w := r.workspace
+	program, _ := r.chooseProgram(c.Program, render.Arg{})
+	o := build.CleanOptions{
+		Images: cmp.Or(c.Images, load.FromRoot(w, layout.DefaultImages)), Logs: c.Logs, Old: c.Old, DryRun: c.DryRun,
+		Program: strings.TrimSpace(program.Value), Container: commands.DefaultContainer(w), Root: w.Dir(),
+		ImageFiles: map[string]string{}, Notify: r.Notify,
+	}
+	for _, img := range w.Images {
+		for _, cell := range w.Evaluate(img) { // those that are skipped or for another architecture exist too
+			for _, output := range cell.Outputs {
+				o.ImageFiles[output.Slug] = output.ImageFile()
+			}
+		}
+	}
+	if !r.failed() && !r.Selection().IsEmpty() {
+		o.IsSelected = r.selectRecorded(build.RecordedSlugs(o.Images), o.ImageFiles)
+	}
+	if err := r.stopIfFailed(); err != nil { // after an error, any cell could look removed
+		return nil, err
+	}
+	return build.Clean(r.ctx, o, &r.report), r.ctx.Err()
+}
+
+// selectRecorded returns the test for the selection of the run. The name of an image selects its removed and skipped
+// cells too. recorded are the slugs that have been built, and current has those of the workspace as keys.
+func (r *run) selectRecorded(recorded []string, current map[string]string) func(slug string) bool {
+	s, isSelected := r.Selection(), map[string]bool{}
+	hasConditions := len(s.Select)+len(s.Slugs) > 0
+	s.Names = slices.DeleteFunc(slices.Clone(s.Names), func(name render.Arg) (isRemoved bool) {
+		for _, slug := range recorded {
+			if !hasConditions && (slug == name.Value || matrix.Image(slug) == name.Value) {
+				isSelected[slug] = true
+				isRemoved = current[name.Value] == "" && r.workspace.Image(name.Value) == nil
+			}
+		}
+		return isRemoved
+	})
+	if !s.IsEmpty() { // the plan also reports the unknown names
+		for _, cell := range r.workspace.Plan(s).Cells {
+			for _, output := range cell.Outputs {
+				isSelected[output.Slug] = true
+			}
+		}
+	}
+	return func(slug string) bool { return isSelected[slug] }
+}

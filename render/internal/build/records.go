@@ -1,0 +1,71 @@
+package build
+
+import (
+	"cmp"
+	"context"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"tailor/internal/dirlock"
+	"tailor/internal/layout"
+	"tailor/render/internal/commands"
+)
+
+// This file has what `tailor build` itself keeps among the records of the script.
+
+// besideRecord returns the path of the file that has the name of the record of c, but ends in suffix.
+func (b *builder) besideRecord(c commands.Call, suffix string) string {
+	return strings.TrimSuffix(commands.RecordOf(b.list, c), layout.RecordSuffix) + suffix
+}
+
+// store replaces a file among the records in one step, if it can. No build depends on such a file.
+func store(name, text string) {
+	file, err := os.CreateTemp(filepath.Dir(name), ".new-")
+	if err != nil {
+		return
+	}
+	_, err = file.WriteString(text)
+	if cmp.Or(err, file.Chmod(0o644), file.Close()) != nil || os.Rename(file.Name(), name) != nil {
+		_ = os.Remove(file.Name())
+	}
+}
+
+// readText returns the content of a file, or "" if it cannot be read.
+func readText(name string) string {
+	text, _ := os.ReadFile(name)
+	return string(text)
+}
+
+func exists(name string) bool {
+	_, err := os.Lstat(name)
+	return err == nil
+}
+
+// saveRequest notes that the user has last asked for the image of c, so that `tailor clean --old` keeps it even if
+// another version was built later.
+func (b *builder) saveRequest(c commands.Call) {
+	name := filepath.Join(filepath.Dir(commands.RecordOf(b.list, c)), layout.RequestRecord)
+	if text := filepath.Base(c.Output) + "\n"; readText(name) != text {
+		store(name, text)
+	}
+}
+
+// cleanLock returns the path of the lock that keeps builds and `tailor clean` apart.
+func cleanLock(images string) string {
+	return filepath.Join(images, layout.BuildRecords, layout.CleanLock)
+}
+
+// lockImages keeps `tailor clean` waiting until unlockImages, if there are records yet. Each script does so too, but an
+// image must also remain until its children are built.
+func (b *builder) lockImages(ctx context.Context) {
+	if name := cleanLock(b.Images); b.unlock == nil && !b.DryRun && exists(filepath.Dir(name)) {
+		b.unlock = dirlock.Hold(ctx, name, true, func() { b.Notify("waiting for `tailor clean`") })
+	}
+}
+
+func (b *builder) unlockImages() {
+	if b.unlock != nil {
+		b.unlock()
+	}
+}
