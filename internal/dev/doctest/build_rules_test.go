@@ -135,17 +135,17 @@ func TestSigningRecipe(t *testing.T) {
 	}
 }
 
+// TestContainerLine follows the advice to write `--ic docker` in the files for make and ninja.
 func TestContainerLine(t *testing.T) {
 	t.Parallel()
-	line := strings.TrimSpace(pageBlocks(t, "docs/reference/commands.md", "sh", 1)[0])
 	withMakeAndNinja(t, func(b *build, command string) {
 		b.run("cp -R . '../with blank'")
 		b.dir = b.path("../with blank")
-		b.put("../bin/docker", "#!/bin/sh\n"+`[ "$5" = "$PWD:/ws:z" ] || exit 1`+tools["docker"])
+		b.put("../bin/docker", "#!/bin/sh\n"+`printf '%s\n' "$@" | grep -qxF "$PWD:$PWD" || exit 1`+tools["docker"])
 		for _, name := range []string{"Makefile", "ninja.sh"} {
-			b.edit(name, "sudo imagecustomizer", strings.Split(line, "'")[1])
+			b.edit(name, "sudo imagecustomizer", "docker")
 		}
 		b.expect(command, 0, b.slugs())
-		b.expect(line+" | sh", 0, b.slugs())
+		b.expect("tailor build -s arch=amd64,arm64 --ic docker", 0, nil)
 	})
 }

@@ -101,6 +101,7 @@ echo "$slug" >>"$BUILD_STATE/log"
 `,
 	"sudo": `exec "$@"`,
 	"docker": `
+case $* in info | *"--entrypoint chown"*) exit ;; esac
 while [ "${1#mcr.microsoft.com/}" = "$1" ]; do shift; done
 shift
 exec imagecustomizer "$@"
@@ -240,7 +241,7 @@ func (b *build) images(configs *build) []string {
 	var slugs []string
 	for name, text := range b.tree("artifacts") {
 		slug, _, _ := strings.Cut(name, ".")
-		if slug == "" {
+		if slug == "" || name == "SHA256SUMS" {
 			continue
 		}
 		if image, _, _ := strings.Cut(slug, "_"); text != configs.read("out/"+image+"/"+slug+".yaml") {

@@ -151,6 +151,7 @@ func TestPipelineGitHub(t *testing.T) {
 				second.run("git clone -q --depth 1 'file://" + first.dir + "' ../job")
 				second.dir = second.path("../job")
 				second.github(image.Steps, known)
+				second.run("cd artifacts && sha256sum -c SHA256SUMS")
 				made = append(made, second.images(first)...)
 			}
 			if diff := cmp.Diff(sorted(first.slugs("-s", tt.selection)), sorted(made)); diff != "" {

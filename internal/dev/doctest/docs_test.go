@@ -141,7 +141,7 @@ func (d *docRun) provide(names []string) {
 	d.t.Helper()
 	for _, name := range names {
 		switch {
-		case name == ic.Program:
+		case name == ic.Program, name == "docker":
 			d.bin = d.t.TempDir()
 			if err := os.WriteFile(filepath.Join(d.bin, name), []byte(standIn), 0o755); err != nil {
 				d.t.Fatal(err)
@@ -154,13 +154,13 @@ func (d *docRun) provide(names []string) {
 	}
 }
 
-// standIn is an Image Customizer whose image is its base followed by its config.
+// standIn is an Image Customizer, or an engine that runs it, whose image is its base followed by its config.
 const standIn = `#!/bin/sh
 for word; do
 	case $flag in --config-file) config=$word ;; --image-file) base=$word ;; --output-image-file) image=$word ;; esac
 	flag=$word
 done
-cat $base $config >"$image"
+[ -z "$image" ] || cat $base $config >"$image"
 `
 
 // console runs the commands of a block and returns them with their output.

@@ -82,3 +82,41 @@ func TestBuildAfterRoot(t *testing.T) {
 		t.Errorf("after %s:\n%s", help, out)
 	}
 }
+
+// TestCleanAfterRoot has builds leave directories of root to a user.
+func TestCleanAfterRoot(t *testing.T) {
+	t.Parallel()
+	dir, _ := newBuildWorkspace(t)
+	if os.Geteuid() != 0 {
+		t.Skip("only root can build as two users")
+	}
+	const asUser = "setpriv --reuid 65534 --regid 65534 --clear-groups "
+	shell := func(line string) (string, int) {
+		cmd := exec.Command("sh", "-ec", `export PATH="$PWD/bin:$PWD:$PATH" TAILOR_IC_ARCH=amd64; `+line)
+		cmd.Dir = dir
+		out, _ := cmd.CombinedOutput()
+		return string(out), cmd.ProcessState.ExitCode()
+	}
+	put(t, dir, "image.yaml", 0o644, "{ name: g, base: { path: base.raw }, outputs: [{ format: pxe-dir }] }")
+	put(t, dir, "pxe", 0o644, `until [ "$1" = --output-image-file ]; do shift; done; mkdir -p "$2/boot"; echo 1 >"$2/boot/k"`)
+	for _, step := range []struct {
+		line string
+		code int
+		want string
+	}{
+		{asUser + "tailor build --ic 'sh pxe' && chown -R 0 artifacts/g_*", exitOK, "1 built"},
+		{asUser + "tailor build --ic 'sh pxe' --force", exitOK, "an old image belongs to root, and is now artifacts/g_"},
+		{asUser + "tailor clean --old", exitFailed, "help: run `sudo rm -r artifacts/g_amd64_pxe-dir.old."},
+		// This sudo can do nothing but note its arguments, so root follows them afterwards.
+		{`mkdir bin; printf '#!/bin/sh\necho "$*" >asked\n' >bin/sudo; chmod 755 bin bin/sudo; ` +
+			asUser + "tailor clean --old --ic 'sudo imagecustomizer'", exitFailed, "T0714"},
+		{"grep '^chown -hR 65534:65534 artifacts/g_amd64_pxe-dir.old.[0-9]*$' asked && sh asked", exitOK, ""},
+		{asUser + "tailor clean --old", exitOK, "freed 2 B"},
+		{"chmod 555 artifacts/g_*/boot; " + asUser + "tailor build --ic 'sh pxe' --force; ls artifacts | wc -l", exitOK, "built\n1\n"},
+		{"chmod 555 artifacts/g_*/boot; " + asUser + "tailor clean; ls artifacts | wc -l", exitOK, " B\n0\n"},
+	} {
+		if out, code := shell(step.line); code != step.code || !strings.Contains(out, step.want) {
+			t.Fatalf("%s\nexits %d and prints:\n%s", step.line, code, out)
+		}
+	}
+}

@@ -3,10 +3,12 @@ package e2e_test
 import (
 	"bytes"
 	"encoding/json"
+	"fmt"
 	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -75,6 +77,15 @@ func TestImageCustomizerAcceptsTemplates(t *testing.T) {
 					"    disks: [{ partitions: [{ id: data, size: 1G }] }]\n"+
 					"    filesystems: [{ deviceId: data, type: ext4, mountPoint: /data }]\n")
 			}
+
+			// Only a build checks `--image`, and it needs a registry. The same base in a config can be validated.
+			calls := run(t, tailor, "commands", "--strict", "--manifest", dir)
+			base := regexp.MustCompile(` --image azurelinux:(\S+):(\S+) --image-cache-dir `).FindStringSubmatch(calls)
+			if base == nil {
+				t.Fatalf("the calls have no base from the registry:\n%s", calls)
+			}
+			put(t, dir, "out/base.yaml", 0o644, fmt.Sprintf("previewFeatures: [input-image-oci]\n"+
+				"input: { image: { azureLinux: { variant: %q, version: %q } } }\n", base[1], base[2]))
 
 			run(t, tailor, "render", "--strict", "--manifest", dir)
 

@@ -19,19 +19,23 @@ import (
 // This file explains why a container engine cannot build. The patterns are the messages of Docker 20 to 29 and of
 // Podman 4 and 5.
 
-// checkEngine says which engine and containers the builds use. Unless this is a dry run, it asks the engine whether it
-// can run them, so that no good image is set aside for a build that cannot start.
-func (b *builder) checkEngine(ctx context.Context) {
+// announceEngine says which engine and containers the coming builds use, if any.
+func (b *builder) announceEngine() {
 	var images []string
 	for i, c := range b.list.Calls {
-		if image := commands.ContainerOf(c); b.results[i].State == Outdated && !slices.Contains(images, image) {
+		image := commands.ContainerOf(c)
+		if image != "" && b.results[i].State == Outdated && !slices.Contains(images, image) {
 			images = append(images, image)
 		}
 	}
-	b.Inform("using `" + b.Program.Value + "` with the container " + strings.Join(images, ", "))
-	if b.DryRun {
-		return
+	if images != nil {
+		b.Inform("using `" + b.Program.Value + "` with the container " + strings.Join(images, ", "))
 	}
+}
+
+// checkEngine asks the engine whether it can run the builds, so that no good image is set aside for a build that cannot
+// start.
+func (b *builder) checkEngine(ctx context.Context) {
 	info, err := runShell(ctx, b.Program.Value+" info")
 	d := diag.New(render.CodeNoProgram, b.Program.Span, "", "")
 	if b.isRootless(info) {

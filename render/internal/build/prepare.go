@@ -28,7 +28,7 @@ import (
 
 // prepare reports whether the builds can start, and creates their directories. In a dry run, it only warns.
 func (b *builder) prepare(ctx context.Context) bool {
-	if b.countInState(Outdated) > 0 && b.checkProgram(ctx) && commands.Engine(b.list) != "" {
+	if b.countInState(Outdated) > 0 && b.checkProgram(ctx) && commands.Engine(b.list) != "" && !b.DryRun {
 		b.checkEngine(ctx)
 	}
 	if b.DryRun {
