@@ -208,8 +208,8 @@ linters:
       # Programs know their process and print.
       - path: ^(main\.go$|internal/dev/release/|\.ci/ic/keys/)
         linters: [forbidigo]
-      # A program for measurements, which writes where it is told to.
-      - path: ^internal/dev/bench/floor/
+      # A program for measurements, which writes where it is told to, and the setup of tests.
+      - path: ^internal/dev/(bench/floor|isolate)/
         linters: [forbidigo, gosec]
 
 formatters:

@@ -26,9 +26,9 @@ const (
 	PartsSuffix = ".digest.json"
 	// LeftoverSuffix follows the name of an unfinished or replaced image in the name of an empty file beside the records.
 	LeftoverSuffix = ".leftover"
-	// WorkspaceRecord is beside the records. It has the path from the directory of the images to the workspace.
-	WorkspaceRecord = "workspace"
-	// RequestRecord is beside the records. It names the image that `tailor build` has found current since the last build.
+	// WorkspaceSuffix follows the name of an image in the name of the file that says which workspace uses it.
+	WorkspaceSuffix = ".workspace"
+	// RequestRecord is beside the records. It names the image of the cell that was last built or found current.
 	RequestRecord = "requested"
 	// SumCache is in BuildRecords. It has the checksums of large files.
 	SumCache = ".sums"

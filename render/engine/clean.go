@@ -3,11 +3,16 @@ package engine
 import (
 	"cmp"
 	"context"
+	"errors"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 
+	"tailor/internal/ic"
 	"tailor/internal/layout"
+	"tailor/internal/relpath"
+	"tailor/internal/work"
 	"tailor/matrix"
 	"tailor/render"
 	"tailor/render/internal/build"
@@ -38,6 +43,10 @@ type Deleted = build.Deleted
 func Clean(ctx context.Context, o Options, c CleanOptions) ([]Deleted, Diagnostics) {
 	r := newRun(ctx, o)
 	deleted, err := r.clean(c)
+	if errors.Is(err, errWaited) {
+		r.cleanUp()
+		return Clean(ctx, o, c)
+	}
 	_, problems := finish(r, deleted, err)
 	return deleted, problems // also after an interrupt, because they are gone
 }
@@ -54,18 +63,25 @@ func (r *run) clean(c CleanOptions) ([]Deleted, error) {
 	program, _ := r.chooseProgram(c.Program, render.Arg{})
 	o := build.CleanOptions{
 		Images: cmp.Or(c.Images, load.FromRoot(w, layout.DefaultImages)), Logs: c.Logs, Old: c.Old, DryRun: c.DryRun,
-		Program: strings.TrimSpace(program.Value), Container: commands.DefaultContainer(w), Root: w.Dir(),
-		ImageFiles: map[string]string{}, Notify: r.Notify,
+		Program: strings.TrimSpace(program.Value), Container: commands.DefaultContainer(w),
+		Workspace: commands.WorkspacePath(w), Slugs: map[string]bool{}, Bases: map[string]bool{},
+		OldName: r.oldImageName, Notify: r.Notify,
+	}
+	if !c.DryRun && r.lockForClean(o.Images) {
+		return nil, cmp.Or(r.ctx.Err(), errWaited)
 	}
 	for _, img := range w.Images {
 		for _, cell := range w.Evaluate(img) { // those that are skipped or for another architecture exist too
 			for _, output := range cell.Outputs {
-				o.ImageFiles[output.Slug] = output.ImageFile()
+				o.Slugs[output.Slug] = true
+			}
+			if base := cell.ResolvedBase().Path; base != "" {
+				o.Bases[render.WithoutLinks(relpath.Resolve(w.Dir(), base))] = true
 			}
 		}
 	}
 	if !r.failed() && !r.Selection().IsEmpty() {
-		o.IsSelected = r.selectRecorded(build.RecordedSlugs(o.Images), o.ImageFiles)
+		o.IsSelected = r.selectRecorded(build.RecordedSlugs(o.Images), o.Slugs)
 	}
 	if err := r.stopIfFailed(); err != nil { // after an error, any cell could look removed
 		return nil, err
@@ -73,16 +89,43 @@ func (r *run) clean(c CleanOptions) ([]Deleted, error) {
 	return build.Clean(r.ctx, o, &r.report), r.ctx.Err()
 }
 
+// lockForClean keeps builds out of the directory images until the run ends, and reports whether it had to wait for one.
+func (r *run) lockForClean(images string) (hasWaited bool) {
+	r.atEnd(build.LockForClean(r.ctx, images, func() {
+		hasWaited = true
+		work.Begin(r.ctx, "waiting")
+		r.Alert("waiting for the builds in `" + images + "`")
+	}))
+	return hasWaited
+}
+
+// oldImageName returns the name of the image that an earlier release has built for slug from digest, or "". An
+// `imageName` may have had any value of a param, so it is only certain if the cell still has that digest.
+func (r *run) oldImageName(slug, digest string) string {
+	if img := r.workspace.ImageOf(slug); img == nil || img.ImageName() == nil {
+		return slug + ic.Extension(slug[strings.LastIndexByte(slug, '_')+1:])
+	}
+	o := Options{Workspace: r.Workspace, Set: r.Set, Cells: []render.Arg{Word(slug)}}
+	if list, _ := Commands(r.ctx, o, CommandOptions{}); list != nil {
+		for _, call := range list.Calls {
+			if call.Slug == slug && call.Digest == digest {
+				return filepath.Base(call.Output)
+			}
+		}
+	}
+	return ""
+}
+
 // selectRecorded returns the test for the selection of the run. The name of an image selects its removed and skipped
-// cells too. recorded are the slugs that have been built, and current has those of the workspace as keys.
-func (r *run) selectRecorded(recorded []string, current map[string]string) func(slug string) bool {
+// cells too. recorded are the slugs that have been built, and current those of the workspace.
+func (r *run) selectRecorded(recorded []string, current map[string]bool) func(slug string) bool {
 	s, isSelected := r.Selection(), map[string]bool{}
 	hasConditions := len(s.Select)+len(s.Slugs) > 0
 	s.Names = slices.DeleteFunc(slices.Clone(s.Names), func(name render.Arg) (isRemoved bool) {
 		for _, slug := range recorded {
 			if !hasConditions && (slug == name.Value || matrix.Image(slug) == name.Value) {
 				isSelected[slug] = true
-				isRemoved = current[name.Value] == "" && r.workspace.Image(name.Value) == nil
+				isRemoved = !current[name.Value] && r.workspace.Image(name.Value) == nil
 			}
 		}
 		return isRemoved

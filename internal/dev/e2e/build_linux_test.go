@@ -112,6 +112,8 @@ func TestCleanAfterRoot(t *testing.T) {
 			asUser + "tailor clean --old --ic 'sudo imagecustomizer'", exitFailed, "T0714"},
 		{"grep '^chown -hR 65534:65534 artifacts/g_amd64_pxe-dir.old.[0-9]*$' asked && sh asked", exitOK, ""},
 		{asUser + "tailor clean --old", exitOK, "freed 2 B"},
+		{"chown 0 artifacts; " + asUser + "tailor clean", exitFailed, "you may not delete anything in `artifacts`"},
+		{"chown 65534 artifacts", exitOK, ""},
 		{"chmod 555 artifacts/g_*/boot; " + asUser + "tailor build --ic 'sh pxe' --force; ls artifacts | wc -l", exitOK, "built\n1\n"},
 		{"chmod 555 artifacts/g_*/boot; " + asUser + "tailor clean; ls artifacts | wc -l", exitOK, " B\n0\n"},
 	} {

@@ -22,7 +22,7 @@ type Tests struct{ M interface{ Run() int } }
 func (t Tests) Run() int {
 	links, err := os.MkdirTemp("", "tailor-path-")
 	if err == nil {
-		defer os.RemoveAll(links) //nolint:errcheck // it only has links
+		defer os.RemoveAll(links)                              //nolint:errcheck // it only has links
 		err = errors.Join(hide(links), os.Chmod(links, 0o755)) // some tests run as another user
 	}
 	if err != nil {

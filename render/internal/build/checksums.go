@@ -126,7 +126,7 @@ func (b *builder) findChecksums(ctx context.Context) []checksums {
 	for i, err := range errs {
 		if image := b.results[i].Output; err != nil {
 			b.report.Add(diag.New(output.CodeWrite, source.NewOutputPath(image).Whole(),
-				"cannot compute the checksum of `"+image+"`: "+diag.Cause(err), "make the image readable, and build again"))
+				"cannot compute the checksum of `"+image+"`: "+diag.Cause(err), "run this command again once you can read it"))
 		}
 	}
 	return all

@@ -1,20 +1,22 @@
 package build
 
 import (
-	"cmp"
 	"context"
+	"errors"
+	"io/fs"
 	"os"
-	"os/exec"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"strings"
+
+	"golang.org/x/sys/unix"
 
 	"tailor/internal/diag"
 	"tailor/internal/dirlock"
 	"tailor/internal/ic"
 	"tailor/internal/layout"
 	"tailor/internal/work"
+	"tailor/render"
 	"tailor/render/internal/commands"
 )
 
@@ -24,9 +26,12 @@ type CleanOptions struct {
 	Old, DryRun  bool
 	// Program and Container are the command and the container image for files that belong to root.
 	Program, Container string
-	// Root is the root of the workspace. ImageFiles has the name of the image for each slug that it has today.
-	Root       string
-	ImageFiles map[string]string
+	// Workspace is the result of [commands.WorkspacePath]. Slugs are the cells that it has today, and Bases the absolute
+	// paths of the base images that those name.
+	Workspace    string
+	Slugs, Bases map[string]bool
+	// OldName returns the name of the image of a slug if that was built from a digest, or "" if it is unknown.
+	OldName func(slug, digest string) string
 	// IsSelected reports whether a recorded cell is meant. It is nil if all are.
 	IsSelected func(slug string) bool
 	// Notify gets the notes for the user, such as why an image is kept.
@@ -49,27 +54,29 @@ type cleaner struct {
 	deleted    []Deleted
 	isGone     map[string]bool // the paths that are deleted, or would be in a dry run
 	isKept     map[string]bool // the names of the images that must remain, whichever cell has recorded them too
-	isShared   bool            // another workspace builds into the directory too
+	others     []string        // the other workspaces that build into the directory
 	unverified []string        // the paths that have the name of an image, but not its content
 }
 
-// recordedImage is one name of the image of a cell.
-type recordedImage struct {
-	cell *recordedCell
-	name string
-	// isOwn and isPreviousOwn say whether the image and its last good version still are what a build has made.
-	isOwn, isPreviousOwn bool
+// LockForClean waits until no build is running in the directory images, and keeps new ones waiting until release is
+// called. It calls waiting if it has to wait.
+func LockForClean(ctx context.Context, images string, waiting func()) (release func()) {
+	if !exists(cleanLock(images)) && len(RecordedSlugs(images)) == 0 {
+		return func() {}
+	}
+	return dirlock.Hold(ctx, cleanLock(images), false, waiting)
 }
 
-// Clean deletes what builds have recorded as their own, and reports what it cannot delete. It first waits until no
-// build is running.
+// Clean deletes what builds have recorded as their own, and reports what it cannot delete. The caller holds the lock of
+// [LockForClean], unless this is a dry run.
 func Clean(ctx context.Context, o CleanOptions, report *diag.Report) []Deleted {
 	c := &cleaner{CleanOptions: o, report: report, isGone: map[string]bool{}, isKept: map[string]bool{}}
-	if lock := cleanLock(o.Images); !o.DryRun && len(RecordedSlugs(o.Images)) > 0 {
-		defer dirlock.Hold(ctx, lock, false, func() {
-			work.Begin(ctx, "waiting")
-			o.Notify("waiting for the builds in `" + o.Images + "`")
-		})()
+	if err := unix.Access(o.Images, unix.W_OK); errors.Is(err, fs.ErrPermission) && !o.DryRun {
+		report.Add(diag.Diagnostic{
+			Code: render.CodeNotDeleted, Message: "you may not delete anything in `" + o.Images + "`",
+			Help: "if `sudo tailor build` has created it, run this command with sudo too",
+		})
+		return nil
 	}
 	cells, images := c.choose()
 	c.verify(ctx, images)
@@ -80,72 +87,13 @@ func Clean(ctx context.Context, o CleanOptions, report *diag.Report) []Deleted {
 	for _, cell := range cells {
 		c.deleteRest(ctx, cell, images)
 	}
-	if o.IsSelected == nil && !o.Old && !c.isShared {
+	if o.IsSelected == nil && !o.Old && c.others == nil {
 		c.deleteSharedFiles(ctx)
 	}
 	if ctx.Err() == nil {
 		c.noteUnverified()
 	}
 	return c.deleted
-}
-
-// choose returns the selected cells, and those of their images that should be deleted.
-func (c *cleaner) choose() (cells []*recordedCell, images []*recordedImage) {
-	var others []string
-	for _, slug := range RecordedSlugs(c.Images) {
-		format := slug[strings.LastIndexByte(slug, '_')+1:]
-		cell := readCell(c.Images, slug, cmp.Or(c.ImageFiles[slug], slug+ic.Extension(format)))
-		other := cell.otherWorkspace(c.Images, c.Root)
-		isSelected := c.IsSelected == nil || c.IsSelected(slug)
-		var kept []string
-		switch {
-		case other != "":
-			c.isShared = true
-			kept = cell.builtNames()
-			if isSelected && !slices.Contains(others, other) {
-				others = append(others, other)
-				c.Notify("keeping the images that the workspace `" + other + "` has built")
-			}
-		case c.ImageFiles[slug] == "": // the cell was removed
-		case !isSelected:
-			kept = cell.builtNames()
-		case c.Old:
-			kept = cell.latestNames()
-		}
-		for _, name := range kept {
-			c.isKept[name] = true
-		}
-		if other == "" && isSelected {
-			cells = append(cells, &cell)
-			images = append(images, c.imagesOf(&cell, kept)...)
-		}
-	}
-	return cells, images
-}
-
-// imagesOf returns the images of cell other than those called kept.
-func (c *cleaner) imagesOf(cell *recordedCell, kept []string) (images []*recordedImage) {
-	for _, name := range cell.names {
-		if !slices.Contains(kept, name) {
-			images = append(images, &recordedImage{cell: cell, name: name})
-		} else if previous := commands.PreviousImage(filepath.Join(c.Images, name)); exists(previous) {
-			c.Notify("keeping `" + previous + "`, the last good image of " + cell.slug)
-		}
-	}
-	return images
-}
-
-// verify asks the script which of the files are still what their records describe.
-func (c *cleaner) verify(ctx context.Context, images []*recordedImage) {
-	scratch, remove := makeScratchDir()
-	defer remove()
-	_ = work.Each(ctx, "checking images", len(images), runtime.GOMAXPROCS(0), func(_, i int) { // delete checks ctx.Err
-		image := images[i]
-		args := commands.OwnImagesArgs(image.cell.slug, filepath.Join(c.Images, image.name), scratch)
-		out, _ := exec.CommandContext(ctx, "sh", args...).Output() // without an answer, nothing is deleted
-		image.isOwn = strings.Contains(string(out), "image")
-		image.isPreviousOwn = strings.Contains(string(out), "previous")
-	})
 }
 
 // deleteImage deletes an image and its last good version, if builds have made them.
@@ -192,19 +140,24 @@ func (c *cleaner) deleteRest(ctx context.Context, cell *recordedCell, images []*
 			forget(image.name)
 		}
 	}
-	if c.Old && c.ImageFiles[cell.slug] != "" {
+	if c.Old && c.Slugs[cell.slug] || cell.isShared {
 		return
 	}
 	c.delete(ctx, logFile(c.Images, c.Logs, cell.slug))
-	scratch := filepath.Join(c.Images, layout.BuildDirs)
-	for _, name := range namesIn(scratch) {
-		if path := filepath.Join(scratch, name); name == cell.slug || strings.HasPrefix(name, cell.slug+".killed.") {
-			isEmpty = c.delete(ctx, path) && isEmpty
-		}
-	}
-	if isEmpty {
+	if c.deleteBuildDirs(ctx, cell.slug) && isEmpty {
 		c.deleteState(ctx, cell.lastRecord, cell.dir)
 	}
+}
+
+// deleteBuildDirs deletes the build directory of slug and those of its killed builds. It reports whether all are gone.
+func (c *cleaner) deleteBuildDirs(ctx context.Context, slug string) bool {
+	dirs, areGone := filepath.Join(c.Images, layout.BuildDirs), true
+	for _, name := range namesIn(dirs) {
+		if name == slug || strings.HasPrefix(name, slug+".killed.") {
+			areGone = c.delete(ctx, filepath.Join(dirs, name)) && areGone
+		}
+	}
+	return areGone
 }
 
 // remains reports whether path exists, or would after a dry run.
@@ -212,7 +165,9 @@ func (c *cleaner) remains(path string) bool { return exists(path) && !c.isGone[p
 
 // deleteRecords deletes the records and the cached checksums for the image of cell that is called name.
 func (c *cleaner) deleteRecords(ctx context.Context, cell *recordedCell, name string) {
-	for _, suffix := range []string{layout.SumsSuffix, layout.PartsSuffix, layout.LeftoverSuffix, layout.RecordSuffix} {
+	for _, suffix := range []string{
+		layout.SumsSuffix, layout.PartsSuffix, layout.LeftoverSuffix, layout.RecordSuffix, layout.WorkspaceSuffix,
+	} {
 		c.deleteState(ctx, cell.file(name, suffix))
 	}
 	cache := filepath.Join(c.Images, layout.BuildRecords, layout.SumCache)
@@ -227,7 +182,8 @@ func (c *cleaner) deleteRecords(ctx context.Context, cell *recordedCell, name st
 func (c *cleaner) deleteSharedFiles(ctx context.Context) {
 	records, cache := filepath.Join(c.Images, layout.BuildRecords), filepath.Join(c.Images, layout.BaseCache)
 	// The images may be in a directory that has a .cache of the user.
-	if lock := filepath.Join(records, layout.CacheLock); exists(lock) && c.delete(ctx, filepath.Join(cache, ic.CacheContent)) {
+	lock := filepath.Join(records, layout.CacheLock)
+	if exists(lock) && c.delete(ctx, filepath.Join(cache, ic.CacheContent)) {
 		c.deleteState(ctx, lock)
 		c.deleteIfEmpty(cache)
 	}
@@ -253,7 +209,7 @@ func (c *cleaner) noteUnverified() {
 			c.Notify("keeping `" + path + "`, because it is not what tailor has built")
 		}
 	}
-	if c.IsSelected != nil || c.Old || c.isShared || c.report.HasErrors() {
+	if c.IsSelected != nil || c.Old || c.others != nil || c.report.HasErrors() {
 		return
 	}
 	unknown := slices.DeleteFunc(namesIn(c.Images), func(name string) bool {

@@ -14,7 +14,6 @@ import (
 	"tailor/internal/diag"
 	"tailor/internal/relpath"
 	"tailor/internal/shell"
-	"tailor/internal/source"
 	"tailor/internal/subprocess"
 	"tailor/render"
 	"tailor/render/internal/commands"
@@ -50,7 +49,14 @@ func (c *cleaner) deleteIfEmpty(dir string) {
 
 // remove deletes path, unless this is a dry run. It reports an error and returns false if that is not possible.
 func (c *cleaner) remove(ctx context.Context, path string) bool {
-	if ctx.Err() != nil || c.reportMount(path) {
+	if ctx.Err() != nil {
+		return false
+	}
+	if point := mountIn(path); point != "" {
+		c.report.Add(diag.Diagnostic{
+			Code: render.CodeNotDeleted, Message: "cannot delete `" + path + "`, because something is mounted there",
+			Help: "run `sudo umount --recursive " + shell.Quote(point) + "`, and then this command again",
+		})
 		return false
 	}
 	if !c.DryRun {
@@ -102,8 +108,7 @@ func makeWritable(path string) {
 
 // deleteError returns the diagnostic for err, the failure to delete path. output is that of takeOver.
 func (c *cleaner) deleteError(path string, err error, output string) diag.Diagnostic {
-	d := diag.New(render.CodeNotDeleted, source.NewOutputPath(path).Whole(),
-		"cannot delete `"+path+"`: "+diag.Cause(err), "")
+	d := diag.Diagnostic{Code: render.CodeNotDeleted, Message: "cannot delete `" + path + "`: " + diag.Cause(err)}
 	if errors.Is(err, fs.ErrPermission) {
 		d.Help = "run `sudo rm -r " + shell.Quote(path) + "`"
 		if commands.ChownCommand(c.Program, c.Container, c.Images, path) == "" {
@@ -111,25 +116,13 @@ func (c *cleaner) deleteError(path string, err error, output string) diag.Diagno
 		}
 	}
 	if output != "" {
-		d.Notes = []string{subprocess.Shorten(output)}
+		d.Notes = []string{"the command that should have changed its owner said:\n" + subprocess.Shorten(output)}
 	}
 	return d
 }
 
-// reportMount reports an error and returns true if something is mounted in path. A killed Image Customizer leaves /dev
-// and the directories of its inputs mounted in its build directory.
-func (c *cleaner) reportMount(path string) bool {
-	point := mountIn(path)
-	if point != "" {
-		c.report.Add(diag.New(render.CodeNotDeleted, source.NewOutputPath(path).Whole(),
-			"cannot delete `"+path+"`, because something is mounted there",
-			"run `sudo umount --recursive "+shell.Quote(point)+"`, and then this command again"))
-	}
-	return point != ""
-}
-
-// mountIn returns the first mount point at or below dir, or "". Only Linux has this list, and only it runs Image
-// Customizer.
+// mountIn returns the first mount point at or below dir, or "". A killed Image Customizer leaves /dev and the
+// directories of its inputs mounted in its build directory. Only Linux has this list, and only it runs that program.
 func mountIn(dir string) string {
 	if info, err := os.Lstat(dir); err != nil || !info.IsDir() {
 		return ""

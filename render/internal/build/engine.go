@@ -98,10 +98,11 @@ func (b *builder) addContainerCause(d *diag.Diagnostic, exit *exec.ExitError, r 
 		d.Help = help
 	case strings.Contains(strings.ToLower(log), "exec format error") && r.Cell.Arch != runtime.GOARCH:
 		d.Message += ", because this machine cannot run " + r.Cell.Arch + " programs"
-		d.Help = "build it on an " + r.Cell.Arch + " machine, or install QEMU for emulation, as the package `qemu-user-static`"
+		d.Help = "build it on an " + r.Cell.Arch + " machine, or install `qemu-user-static` for emulation"
 	case code == engineFailed:
 		d.Message += ", because `" + b.Program.Value + "` cannot start the container"
-		d.Help = "check that `" + b.Program.Value + " pull " + image + "` works; `build.container` in tailor.yaml can name a mirror"
+		d.Help = "check that `" + b.Program.Value + " pull " + image + "` works; " +
+			"`build.container` in tailor.yaml can name a mirror"
 	case code == notExecutable || code == exitNotFound:
 		d.Message += ", because the container cannot run `" + ic.Program + "`"
 		d.Help = "name a container that has it on its PATH, with `build.container` in tailor.yaml"

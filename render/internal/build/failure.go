@@ -40,9 +40,9 @@ func (b *builder) buildError(r Result, log string, err error) diag.Diagnostic {
 	case !hasRun:
 		d.Message += ": " + err.Error()
 		return d
-	// sudo prints the latter
 	case commands.Engine(b.list) != "":
 		b.addContainerCause(&d, exit, r, log)
+	// sudo prints the latter
 	case exit.ExitCode() == exitNotFound, strings.HasSuffix(log, ic.Program+": command not found"):
 		d = b.missingProgramError(d.Message + ", because a program is missing")
 	default:

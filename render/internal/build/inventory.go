@@ -1,6 +1,7 @@
 package build
 
 import (
+	"cmp"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -9,6 +10,7 @@ import (
 	"time"
 
 	"tailor/internal/layout"
+	"tailor/internal/relpath"
 	"tailor/render"
 )
 
@@ -19,7 +21,8 @@ type recordedCell struct {
 	slug       string
 	dir        string   // has its records
 	lastRecord string   // the path of the copy of its latest record
-	names      []string // of its images
+	names      []string // of its images, apart from those of other workspaces
+	isShared   bool     // other workspaces have images of a cell with this slug
 	leftovers  []string // the names of its unfinished and replaced images
 }
 
@@ -47,9 +50,9 @@ func namesIn(dir string) []string {
 	return names
 }
 
-// readCell reads the records of slug. A record of an earlier release does not name its image, so that is assumed to be
-// called usualName.
-func readCell(images, slug, usualName string) recordedCell {
+// readCell reads the records of slug. A record of an earlier release has only the digest of its image, so oldName must
+// find the name from that, or return "".
+func readCell(images, slug string, oldName func(slug, digest string) string) recordedCell {
 	records := filepath.Join(images, layout.BuildRecords)
 	c := recordedCell{
 		slug: slug, dir: filepath.Join(records, layout.CellRecords, slug), lastRecord: filepath.Join(records, slug),
@@ -62,8 +65,11 @@ func readCell(images, slug, usualName string) recordedCell {
 			c.leftovers = append(c.leftovers, name)
 		}
 	}
-	if c.hasOldRecord() && !slices.Contains(c.names, usualName) {
-		c.names = append(c.names, usualName)
+	if c.hasOldRecord() {
+		name := oldName(slug, strings.Fields(readText(c.lastRecord))[0])
+		if name != "" && !slices.Contains(c.names, name) {
+			c.names = append(c.names, name)
+		}
 	}
 	return c
 }
@@ -74,7 +80,7 @@ func (c recordedCell) file(name, suffix string) string { return filepath.Join(c.
 // hasOldRecord reports whether an earlier release has written the last record.
 func (c recordedCell) hasOldRecord() bool {
 	text := readText(c.lastRecord)
-	return text != "" && !strings.Contains(text, "\nformat ")
+	return strings.TrimSpace(text) != "" && !strings.Contains(text, "\nformat ")
 }
 
 // builtNames returns the names of the images that have been built successfully.
@@ -103,17 +109,17 @@ func (c recordedCell) latestNames() []string {
 	return []string{latest, strings.TrimSuffix(readText(filepath.Join(c.dir, layout.RequestRecord)), "\n")}
 }
 
-// otherWorkspace returns the workspace that has built the cell, if that exists and is not the one at root. Several
-// workspaces may share a directory of images.
-func (c recordedCell) otherWorkspace(images, root string) string {
-	path := strings.TrimSuffix(readText(filepath.Join(c.dir, layout.WorkspaceRecord)), "\n")
-	if path == "" {
-		path = ".."
+// workspaceOf returns the absolute path of the workspace that has last used the image called name. The
+// records of earlier releases do not say, so for those it is the directory above the images.
+func (c recordedCell) workspaceOf(images, name string) string {
+	path := cmp.Or(strings.TrimSuffix(readText(c.file(name, layout.WorkspaceSuffix)), "\n"), "..")
+	return filepath.Join(render.WithoutLinks(images), path)
+}
+
+// isWorkspace reports whether path, a result of workspaceOf, still is a workspace.
+func isWorkspace(path string) bool {
+	if !relpath.IsDir(path) {
+		return exists(path)
 	}
-	dir := render.WithoutLinks(filepath.Join(render.WithoutLinks(images), path))
-	isWorkspace := exists(filepath.Join(dir, layout.Workspace)) || exists(filepath.Join(dir, layout.Image))
-	if !isWorkspace || dir == render.WithoutLinks(root) {
-		return ""
-	}
-	return dir
+	return exists(filepath.Join(path, layout.Workspace)) || exists(filepath.Join(path, layout.Image))
 }

@@ -42,15 +42,6 @@ func exists(name string) bool {
 	return err == nil
 }
 
-// saveRequest notes that the user has last asked for the image of c, so that `tailor clean --old` keeps it even if
-// another version was built later.
-func (b *builder) saveRequest(c commands.Call) {
-	name := filepath.Join(filepath.Dir(commands.RecordOf(b.list, c)), layout.RequestRecord)
-	if text := filepath.Base(c.Output) + "\n"; readText(name) != text {
-		store(name, text)
-	}
-}
-
 // cleanLock returns the path of the lock that keeps builds and `tailor clean` apart.
 func cleanLock(images string) string {
 	return filepath.Join(images, layout.BuildRecords, layout.CleanLock)

@@ -86,7 +86,7 @@ func (m *mounts) writable() *mounts {
 // unmountable returns a path that the flag `-v` cannot express, or "".
 func (m *mounts) unmountable() string {
 	for _, one := range m.list {
-		if strings.Contains(one.path, ":") {
+		if strings.ContainsAny(one.path, ":\n") {
 			return one.path
 		}
 	}
@@ -115,14 +115,14 @@ func (m *mounts) volume(one mount) string {
 	if !one.isRelative {
 		return shell.Quote(one.path + ":" + one.path + options)
 	}
-	start, levelsUp := m.workDir, ""
+	start, levelsUp := m.workDir, 0
 	for !relpath.IsWithin(one.path, start) {
 		start = filepath.Dir(start)
-		levelsUp += "/*"
+		levelsUp++
 	}
 	text := "$PWD"
-	if levelsUp != "" {
-		text = "${PWD%" + levelsUp + "}"
+	if levelsUp > 0 {
+		text = "${PWD%" + strings.Repeat("/*", levelsUp) + "}"
 	}
 	if rest := relpath.Local(start, one.path); rest != "." {
 		text += "/" + strings.NewReplacer(`\`, `\\`, `"`, `\"`, "$", `\$`, "`", "\\`").Replace(rest)

@@ -51,6 +51,16 @@ func PartsOf(c Call) DigestParts {
 	return parts
 }
 
+// WorkspacePath returns the absolute path by which the records tell workspaces apart. That is the root, unless
+// `--manifest` has named a file with a name of its own.
+func WorkspacePath(w *render.Workspace) string {
+	root := render.WithoutLinks(w.Dir())
+	if w.Marker() == layout.Workspace || w.Marker() == layout.Image {
+		return root
+	}
+	return filepath.Join(root, w.Marker())
+}
+
 // CellOf returns the cell that c builds, and its output.
 func CellOf(c Call) (*render.Cell, render.Output) { return c.config.Cell, c.config.Output }
 

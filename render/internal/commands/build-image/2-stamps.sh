@@ -95,9 +95,20 @@ add_packages() {
   [ ! -d "$1" ] && [ $# -le 500 ] && files=$files$IFS$*
 }
 
+# Tells tailor clean which workspace uses the image, and that it is the one that was last asked for.
+note_use() {
+  [ -z "$scratch" ] || return 0
+  set -- "$cell/${image##*/}.workspace" "$workspace" "$cell/requested" "${image##*/}"
+  while [ $# != 0 ]; do
+    { read -r line <"$1" && [ "$line" = "$2" ]; } || printf "%s\n" "$2" >"$1"
+    shift 2
+  done 2>/dev/null
+}
+
 # Usually nothing has been touched since the image was last found to be current.
 if [ "$mode" != build ] && [ "$mode" != list ] && [ -r "$cell/summary" ] && read -r seen <"$cell/summary" &&
   [ "$seen" = "$(summary)" ]; then
+  note_use
   [ "$mode" != check ] || echo current
   exit 0
 fi

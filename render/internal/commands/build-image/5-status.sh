@@ -121,6 +121,8 @@ status() (
 # remember_current SUMMARY replaces an old record, or else stores the summary.
 remember_current() {
   if has_old_record; then write_record "$(describe_inputs)"; else remember_summary "$1"; fi
+  note_use
+  rm -f "$leftover_mark"
 }
 
 # remember_summary SUMMARY makes the next check fast. A summary does not cover edited files.

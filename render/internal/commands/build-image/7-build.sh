@@ -81,11 +81,11 @@ exit_unless_outdated() {
   [ "$mode" = build ] || reason=$(status)
   case $reason in
   current)
-    rm -f "$unfinished" "$leftover_mark"
+    rm -f "$unfinished"
     exit 0 ;;
   restore)
     remove "$image" && mv "$previous" "$image" || exit
-    rm -f "$unfinished" "$leftover_mark"
+    rm -f "$unfinished"
     status >/dev/null
     say "restored $slug" restored
     exit 0 ;;
@@ -174,8 +174,7 @@ set_image_aside || exit
 trap "fail 130" HUP INT TERM
 [ -e "$unfinished" ] || : >"$unfinished"
 : >"$leftover_mark"
-printf "%s\n" "$workspace" >"$cell/workspace"
-rm -f "$cell/requested"
+[ -s "$record" ] || printf "%s\n" "$workspace" >"$cell/${image##*/}.workspace"
 stamps=$(current_stamps)
 described=$(describe_inputs)
 as_user "export TAILOR_IN_BUILD=1; { $program \"\$@\"$IFS} 4<&- 5<&- 6<&- 7>&- 8>&- 9>&-" "$@" </dev/null 3>&- ||
@@ -195,6 +194,7 @@ case $written in "read "*)
 esac
 edits=$(describe_edits)
 write_record "$described${edits:+$IFS$edits}" || fail 1
+note_use
 remove "$previous"
 rm -f "$unfinished" "$leftover_mark"
 seen=$(summary)

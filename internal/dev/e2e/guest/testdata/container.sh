@@ -30,6 +30,7 @@ cancel() {
 	echo "the build has ended after $((SECONDS - start)) s"
 	((status == 130 && SECONDS - start < 60))
 	pgrep imagecustomizer && false
+	losetup --list
 	sudo losetup --detach-all # Image Customizer leaves its loop device after a signal
 }
 
