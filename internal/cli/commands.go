@@ -50,7 +50,9 @@ func (s *run) cutExtraArgs() (extra []render.Arg) {
 
 // wrapperFlags are the flags of tailor that a wrapper for Image Customizer may well have too. None of them says what to
 // build.
-var wrapperFlags = []string{"verbose", "quiet", "color", "timestamps", "engine", "host", "log-dir", "ic-log-level"}
+var wrapperFlags = []string{
+	"verbose", "quiet", "color", "timestamps", "engine", "host", "log-dir", "ic-log-level", "format", "checksums",
+}
 
 // refuseOwnFlag reports arg, an argument after `--`, if it is a flag of the command. Image Customizer has none of
 // those, so every build would fail, and `--dry-run` would start a real one. A command that does not name Image
