@@ -51,7 +51,7 @@ func (s *run) cutExtraArgs() (extra []render.Arg) {
 // wrapperFlags are the flags of tailor that a wrapper for Image Customizer may well have too. None of them says what to
 // build.
 var wrapperFlags = []string{
-	"verbose", "quiet", "color", "timestamps", "engine", "host", "log-dir", "ic-log-level", "format", "checksums",
+	"verbose", "quiet", "color", "timestamps", "engine", "host", "log-dir", "ic-log-level", "checksums",
 }
 
 // refuseOwnFlag reports arg, an argument after `--`, if it is a flag of the command. Image Customizer has none of
@@ -64,7 +64,12 @@ func (s *run) refuseOwnFlag(arg render.Arg) {
 	}
 	program := s.imageCustomizer().Value
 	isWrapper := program != "" && !strings.Contains(program, "imagecustomizer")
-	if f := s.cmd.findFlag(name); f != nil && (!isWrapper || !slices.Contains(wrapperFlags, longName(f))) {
+	f := s.cmd.findFlag(name)
+	if f == nil {
+		return
+	}
+	mayBeWrappers := slices.Contains(wrapperFlags, longName(f)) || name == "--format" && s.cmd.Name == "build"
+	if !isWrapper || !mayBeWrappers {
 		s.usageError(arg.Span, "`"+name+"` is a flag of tailor, but what follows `--` is passed to Image Customizer",
 			"write it before `--`; if it is meant for a wrapper, add it to the command of `--ic`")
 	}
