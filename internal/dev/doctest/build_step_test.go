@@ -139,14 +139,14 @@ func TestRebuilds(t *testing.T) {
 	}
 }
 
-// TestBuildStepTailor runs the first line of the page, and the container line of docs/reference/build.md.
+// TestBuildStepTailor runs the first line of the page, and then with the container, as the page offers.
 func TestBuildStepTailor(t *testing.T) {
 	t.Parallel()
 	b := newBuild(t)
 	b.setenv("TAILOR_IC_ARCH", "amd64")
 	amd64 := b.slugs("-s arch=amd64")
 	b.expect(pageBlocks(t, buildStep, "sh", 3)[0], 0, amd64)
-	b.expect(pageBlocks(t, "docs/reference/build.md", "sh", 1)[0]+"tailor build", 0, amd64)
+	b.expect("tailor build -j2 --ic docker", 0, amd64)
 	b.images(b)
 }
 

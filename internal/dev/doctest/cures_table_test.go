@@ -169,6 +169,7 @@ var cures = map[string][]cure{
 		steps(installMock("customizer"), replace("--ic imagecustomiser", quote(1).in("%s customizer"))),
 		steps(installMock("docker"), replace("--ic imagecustomiser", quote(2))),
 	},
+	"T0713": {replaceIn(commandLine, `'docker run --privileged -v "$PWD:/ws" -w /ws ic'`, quote(1))},
 
 	// Assets, output directories and builds.
 	"T0801": {steps(
