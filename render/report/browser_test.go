@@ -105,9 +105,14 @@ func (p *tab) listen(event any) {
 	}
 }
 
+// do runs steps, and then waits for the events that they have queued: the page redraws itself only on `hashchange`.
 func (p *tab) do(steps ...chromedp.Action[chromedp.Void]) {
 	p.t.Helper()
 	if err := chromedp.Do(p.ctx, steps...); err != nil {
+		p.t.Fatal(err)
+	}
+	const nextTask = `new Promise((done) => setTimeout(() => setTimeout(done, 0, true)))`
+	if _, err := chromedp.Run(p.ctx, chromedp.Evaluate[bool](nextTask, chromedp.EvalAwaitPromise)); err != nil {
 		p.t.Fatal(err)
 	}
 }
