@@ -75,7 +75,7 @@ func Workspace(template, name string) (files, schemas []File, next [][]string) {
 		}
 		next = [][]string{
 			{"tailor explain " + name + "_pro_arm64_cosi", "show what this config is made of"}, next[0],
-			{"tailor build -s edition=home", "build one image into artifacts/, with Docker"},
+			{"tailor build -s edition=home", "build one image, with Docker"},
 		}
 	}
 	return files, forEditors(kinds...), next
