@@ -25,8 +25,8 @@ func parseUsersContainer(words []string, workDir string) *usersContainer {
 	hasVariable := func(word string) bool { return strings.ContainsAny(replaceWorkDir(word, ""), "$`~\\") }
 	for i := 0; i < len(words); i++ {
 		flag, value, isJoined := strings.Cut(words[i], "=")
-		if !slices.Contains([]string{"-v", "--volume", "-w", "--workdir"}, flag) {
-			if regexp.MustCompile(`^("?\$|-v|--mount|--volumes-from)`).MatchString(flag) {
+		if !slices.Contains([]string{"-v", "--volume", "--mount", "-w", "--workdir"}, flag) {
+			if regexp.MustCompile(`^("?\$|-v|--volumes-from)`).MatchString(flag) {
 				return nil
 			}
 			continue
@@ -41,11 +41,23 @@ func parseUsersContainer(words []string, workDir string) *usersContainer {
 		value = replaceWorkDir(strings.NewReplacer(`"`, "", "'", "").Replace(value), workDir)
 		if flag == "-w" || flag == "--workdir" {
 			box.workDir = value
-		} else if parts := strings.Split(value, ":"); len(parts) > 1 {
-			box.targets = append(box.targets, path.Clean(parts[1]))
+		} else if target := mountTarget(flag, value); target != "" {
+			box.targets = append(box.targets, path.Clean(target))
 		}
 	}
 	return box
+}
+
+// mountTarget returns the path in the container that the value of a flag for a mount names, or "".
+func mountTarget(flag, value string) string {
+	pattern := `^[^:]*:([^:]+)`
+	if flag == "--mount" {
+		pattern = `(?:^|,)(?:dst|destination|target)=([^,]+)`
+	}
+	if match := regexp.MustCompile(pattern).FindStringSubmatch(value); match != nil {
+		return match[1]
+	}
+	return ""
 }
 
 // misses reports whether name, an argument of Image Customizer, certainly leads into no mount.
@@ -57,7 +69,7 @@ func (box *usersContainer) misses(name string) bool {
 	return !slices.ContainsFunc(box.targets, func(target string) bool { return relpath.IsWithin(name, target) })
 }
 
-// checkUsersMounts warns if a `docker run` line of the user does not mount the images, the configs or a base image.
+// checkUsersMounts warns if a `docker run` line of the user does not mount the images, the configs or an input.
 // An image would be built for minutes, and then be deleted with the container.
 func (p *Planner) checkUsersMounts(drafts []*draft) []diag.Diagnostic {
 	box := parseUsersContainer(p.program.runArgs, p.workDir)
@@ -77,8 +89,11 @@ func (p *Planner) checkUsersMounts(drafts []*draft) []diag.Diagnostic {
 			return warn("the directory of the images", p.options.Images)
 		case c.configPath != "" && box.misses(c.configPath):
 			return warn("the directory of the configs", p.options.Configs)
-		case c.base.path != "" && box.misses(c.base.path) && exists(c.base.path):
-			return warn("the base image", c.base.path)
+		}
+		for _, n := range d.call.needs {
+			if n.isRequired && n.copyPath == "" && box.misses(n.path) && exists(n.path) {
+				return warn(n.what, n.path)
+			}
 		}
 	}
 	return nil
