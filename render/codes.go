@@ -26,7 +26,7 @@ const (
 	CodeBadValue           diag.Code = "T0208" // a value that its key does not allow
 	CodeConvertConfig      diag.Code = "T0209" // a config in an image with `operation: convert`
 	CodeDuplicateFormat    diag.Code = "T0210" // an output format that a cell has twice
-	CodeTwoBases           diag.Code = "T0211" // a base that names two sources
+	CodeTwoBases           diag.Code = "T0211" // a base that names two sources; can be a warning
 	CodeUnknownBase        diag.Code = "T0212" // a base that refers to no `baseImages` entry
 	CodeArchMismatch       diag.Code = "T0213" // a base of another architecture than the cell
 	CodeNoWorkspace        diag.Code = "T0214" // a directory without tailor.yaml and image.yaml
@@ -41,6 +41,7 @@ const (
 	CodeNoSuchCell         diag.Code = "T0333" // warning: a fragment that applies to no cell
 	CodeFeatureWithoutFile diag.Code = "T0334" // warning: a feature without a fragment
 	CodeOriginalOrder      diag.Code = "T0350" // warning: fragments that the original tailor merges in another order
+	CodeOriginalText       diag.Code = "T0351" // warning: a text that the original tailor reads in another way
 	CodeIncludeTarget      diag.Code = "T0411" // an `$include` of a missing file
 	CodeIncludeEscape      diag.Code = "T0412" // an `$include` of a file outside the workspace
 	CodeRemoveUnmatched    diag.Code = "T0413" // warning: a `$remove` item that matches nothing in any cell
@@ -114,7 +115,7 @@ var Warnings = append([]diag.Code{
 	CodeNoFile, CodeScriptOutside, CodeBaseConfig, CodeWholeDirectory, CodePointer, CodeSetID, CodeUncounted,
 	CodeNotReplaced, CodeNoCell, CodeUnfinished, CodeNoParent, CodeParentLeftOut, CodeSharedOutput,
 	CodeNamesake, CodeConflictMarker, CodeBaseArch, CodeLateFiles, CodeSecondDisk, CodeUndone, CodeIgnoredInclude,
-	CodeNoProgram, CodeMissingInput, CodeRewrittenInput, CodeNotMounted,
+	CodeTwoBases, CodeOriginalText, CodeNoProgram, CodeMissingInput, CodeRewrittenInput, CodeNotMounted,
 	keycheck.CodeKey, keycheck.CodeValue, keycheck.CodeShape,
 	CodeAssetOutside, CodeAssetTooLarge, CodeAssetIrregular, CodeEdited, CodeEditedStale, CodeUnspelt, checks.CodeIdle,
 }, slices.Concat(fragments.Warnings, mistakeWarnings)...)
@@ -126,7 +127,7 @@ const (
 	CodeForeignOperator diag.Code = "T0132" // a merge operator of another tool, which is plain data here
 	CodeIdleMember      diag.Code = "T0230" // a pattern in `images` that matches no image
 	CodeNotRead         diag.Code = "T0231" // a misnamed image.yaml or tailor.yaml, or a link that is skipped
-	CodeIgnoredKey      diag.Code = "T0232" // a misspelt key where unknown keys are ignored
+	CodeIgnoredKey      diag.Code = "T0232" // an unknown key that is ignored
 	CodeWrongLevel      diag.Code = "T0233" // a key of a config that was meant for another level
 	CodeIdleUnset       diag.Code = "T0470" // an `$unset` that removes nothing in any cell
 	CodeNoTarget        diag.Code = "T0471" // an override or edit without an inherited value to apply to

@@ -25,11 +25,13 @@ func Known() map[string][]string {
 		"image/definitions/checks":                         checksKeys,
 		"image/definitions/checks/properties/refs/items":   refKeys,
 		"image/definitions/checks/properties/values/items": valueKeys,
+		"image/definitions/input":                          inputKeys,
+		"image/definitions/extraParam":                     extraParamKeys,
 		"fragment":                                         fragmentKeys,
 	} {
 		out[at] = slices.Clone(k.names)
 	}
-	out["image/definitions/base"] = append(slices.Clone(baseSources), "arch")
+	out["image/definitions/base"] = append(slices.Clone(baseSources), "arch", "image", "output")
 	out["tailor/definitions/warnings"] = codeNames(Warnings)
 	return out
 }

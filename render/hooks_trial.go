@@ -40,6 +40,7 @@ func (r Rendering) Trial(layers []*Layer, params *yamltree.Node) (_ Rendering, m
 	if c.diags = slices.DeleteFunc(c.diags, isWarning); len(c.diags) == 0 {
 		c.evaluate(img.trialMergers[setupPhase])
 	}
+	c.references = r.Cell.references
 	var o Output
 	if i := slices.IndexFunc(c.Outputs, func(o Output) bool { return o.Slug == r.Output.Slug }); i >= 0 {
 		o = c.Outputs[i]

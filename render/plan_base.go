@@ -12,8 +12,8 @@ import (
 	"tailor/matrix"
 )
 
-// ResolvedBase is the base image that `base` names, with `base.ref` looked up in `baseImages`. At most one field is
-// set.
+// ResolvedBase is the base image that `base` names, with `base.ref` looked up in `baseImages`, and `base.image`
+// paired with a cell. At most one field is set.
 type ResolvedBase struct {
 	// Path is a file, relative to the root of the workspace or absolute. It need not exist.
 	Path string `json:"path,omitempty"`
@@ -39,7 +39,7 @@ func (c *Cell) ResolvedBase() ResolvedBase {
 	if name := scalarText(c.Image.w.Slot(c.BaseImage).Get("path")); name != "" {
 		return ResolvedBase{Path: path.Clean(name)}
 	}
-	return ResolvedBase{Cell: scalarText(c.base.Get("cell"))}
+	return ResolvedBase{Cell: cmp.Or(c.pairedBase(), scalarText(c.base.Get("cell")))}
 }
 
 // Options returns the item of `outputs` for o, with names filled in: a map of `format` and options such as
@@ -73,7 +73,7 @@ func (c *Cell) resolveBaseAndArch() {
 		c.Arch, banned = axis, bannedInOutputs
 	}
 	if c.base = c.mergedSetup().Get("base"); c.base.Has(yamltree.HasTemplate) {
-		c.base = c.fill(c.base, "base", c.names("", banned))
+		c.base = c.fill(c.base, "base", c.withoutInputs(c.names("", banned)))
 	}
 	if len(c.diags) > 0 {
 		return

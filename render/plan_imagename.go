@@ -11,8 +11,15 @@ import (
 )
 
 // ImageFile returns the file name of the image that is built from the output: ImageName, else the slug, followed by the
-// extension of the format.
-func (o Output) ImageFile() string { return cmp.Or(o.ImageName, o.Slug) + ic.Extension(o.Format) }
+// extension of the format and that of the compression.
+func (o Output) ImageFile() string { return cmp.Or(o.ImageName, o.Slug) + o.extension() }
+
+func (o Output) extension() string {
+	if o.Zstd {
+		return ic.Extension(o.Format) + ic.ZstdExtension
+	}
+	return ic.Extension(o.Format)
+}
 
 // ImageName returns the template for the names of the built images, or nil.
 func (i *Image) ImageName() *yamltree.Node {
@@ -29,8 +36,11 @@ func (c *Cell) imageName(o Output) string {
 	if n == nil {
 		return ""
 	}
-	before, extension := len(c.diags), ic.Extension(o.Format)
-	name := strings.TrimSuffix(c.fill(n, "imageName", c.OutputNames(o)).Value, extension)
+	before, extension := len(c.diags), o.extension()
+	name, isComplete := strings.CutSuffix(c.fill(n, "imageName", c.OutputNames(o)).Value, extension)
+	if !isComplete {
+		name = strings.TrimSuffix(name, ic.Extension(o.Format))
+	}
 	cannot, help := badFileName(name + extension)
 	switch {
 	case name == "":

@@ -55,13 +55,14 @@ type layerPart struct {
 
 var (
 	// sectionNames are the top-level keys of a document that are merged.
-	sectionNames = []string{"base", "outputs", "params", "rpmSources", "extraDependencies", "config"}
+	sectionNames = []string{"base", "outputs", "params", "rpmSources", "extraDependencies", extraParamsKey, "config"}
 	// includableSections are the sections that may have an `$include`.
 	includableSections = []string{"config", "base", "outputs"}
 	// sectionKinds maps each section to the kind of node that it must be.
 	sectionKinds = map[string]yamltree.Kind{
 		"config": yamltree.Map, "base": yamltree.Map, "params": yamltree.Map,
 		"outputs": yamltree.List, "rpmSources": yamltree.List, "extraDependencies": yamltree.List,
+		extraParamsKey: yamltree.List,
 	}
 	fragmentKeys = keySpec{
 		where: "a fragment",
@@ -69,6 +70,7 @@ var (
 		moved: map[string]string{
 			"name": "image.yaml", "matrix": "image.yaml", "selectors": "image.yaml", "features": "image.yaml",
 			"operation": "image.yaml", "checks": "image.yaml", "imageName": "image.yaml", "baseImages": "tailor.yaml",
+			KeyInputs: "image.yaml", KeyDependsOn: "image.yaml",
 			"match": conditionPath, // of the original tailor
 			"when":  conditionPath, "if": conditionPath, "unless": conditionPath, "condition": conditionPath,
 		},
@@ -86,10 +88,11 @@ func (l *Layer) File() *source.File { return l.file }
 // still unresolved.
 func (l *Layer) Config() *yamltree.Node { return l.parts[configPhase].Root.Get("config") }
 
-// loadLayers reads the fragments of img, builds its layers and reports their faults. It does nothing if they are
-// already loaded.
+// loadLayers reads the fragments of img, builds its layers and reports their faults. If they are already loaded, it
+// reports only the faults that were withheld.
 func (w *Workspace) loadLayers(img *Image) {
 	if img.layers != nil {
+		w.report.Add(img.withheld...)
 		return
 	}
 	img.includer = &directives.Includer{Load: img.loadInclude}

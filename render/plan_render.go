@@ -14,6 +14,8 @@ type Rendering struct {
 	Config *yamltree.Node
 	// Base, RPMSources and ExtraDependencies are the sections with these names, with names filled in. They may be nil.
 	Base, RPMSources, ExtraDependencies *yamltree.Node
+	// ExtraParams is the section with that name, in which no names are filled in. It may be nil.
+	ExtraParams *yamltree.Node
 }
 
 // Path returns the path of the config, relative to an output directory that mirrors the workspace.
@@ -98,7 +100,7 @@ func (c *Cell) renderOutput(o Output, config *yamltree.Node, m *renderer) Render
 	names.Follow(m.prevNames)
 	m.prevNames = names
 	sections := c.mergedSetup()
-	fill := func(name string) *yamltree.Node { return c.fill(sections.Get(name), name, names) }
+	fill := func(name string) *yamltree.Node { return c.fill(sections.Get(name), name, c.withoutInputs(names)) }
 	c.add(names.CheckParams()...)
 	config = c.fill(config, "config", names)
 	if config == nil || config.Kind != yamltree.Map {
@@ -107,5 +109,6 @@ func (c *Cell) renderOutput(o Output, config *yamltree.Node, m *renderer) Render
 	return Rendering{
 		Cell: c, Output: o, Config: config,
 		Base: c.base, RPMSources: fill("rpmSources"), ExtraDependencies: fill("extraDependencies"),
+		ExtraParams: sections.Get(extraParamsKey),
 	}
 }

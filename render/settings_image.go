@@ -62,6 +62,10 @@ type Image struct {
 
 	selectors [2][]matrix.Selector // `include` and `exclude`
 	cellCount int                  // the number of cells that the selectors keep
+
+	inputs, dependsOn []*yamltree.Node  // the items of these keys
+	asProducer        *producer         // nil until another image refers to this one
+	withheld          []diag.Diagnostic // found while asProducer was made; reported once the layers are asked for
 }
 
 // maxCells is the most cells that all images of a workspace may have together.
@@ -76,7 +80,7 @@ var (
 		names: slices.Concat(
 			[]string{
 				"name", "fileName", "imageName", "skip", "matrix", "selectors", "features", "operation",
-				"assets", "generated", "merge", "checks",
+				"assets", "generated", "merge", "checks", KeyInputs, KeyDependsOn,
 			}, sectionNames,
 			[]string{"toolchain", "toolsDir", "signing", "outputArtifacts", "injectFiles"}, // for other tools
 		),
@@ -99,6 +103,8 @@ func (w *Workspace) addImage(n *yamltree.Node, file *source.File, dir string) {
 	img.Assets = f.stringList(n.Get("assets"), "assets")
 	img.Generated = slices.Concat(w.generated, f.generated(n, dir))
 	img.policies = f.policies(n)
+	img.inputs = f.inputs(n)
+	img.dependsOn = f.dependsOn(n)
 	img.checks, img.Files = f.checks(n)
 	img.Files = slices.Concat(w.filePatterns, img.Files)
 	operations := ic.OperationNames()

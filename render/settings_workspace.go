@@ -46,11 +46,12 @@ var (
 		moved: map[string]string{
 			"matrix": "image.yaml", "selectors": "image.yaml", "config": "image.yaml", "features": "image.yaml",
 			"outputs": "`defaults:`", "name": "image.yaml", "base": "image.yaml", "members": "`images:`",
-			"outputDir": "`render:` or `export:`", "exclude": "`images:`, or for cells in `selectors:` of image.yaml",
+			"autoDiscover": "`images:`",
+			"outputDir":    "`render:` or `export:`", "exclude": "`images:`, or for cells in `selectors:` of image.yaml",
 			"container": "`build:`",
 		},
 	}
-	imagesKeys    = keySpec{where: "`images`", names: []string{"members", "exclude", "inline"}}
+	imagesKeys    = keySpec{where: "`images`", names: []string{"members", "autoDiscover", "exclude", "inline"}}
 	baseImageKeys = keySpec{where: "a base image", names: []string{"name", "path", "arch", "source"}}
 	renderKeys    = keySpec{where: "`render`", names: []string{"outputDir", "assets", "bundleRoot"}}
 	buildKeys     = keySpec{where: "`build`", names: []string{"container"}}
@@ -211,28 +212,31 @@ func (w *Workspace) decodeDir(n *yamltree.Node, key, defaultHelp string, f *faul
 	return v.Value
 }
 
-// Beyond checks that the directory name, with symbolic links resolved, is inside the git repository of the workspace
-// or, without a repository, inside the parent directory of the workspace. It returns "" if so, else a description of
-// that boundary for a message. An untrusted workspace, or a link in it, must not lead outside the boundary.
+// Beyond checks that the directory name, with symbolic links resolved, is inside the [Workspace.Boundary]. It returns
+// "" if so, else a description of that boundary for a message.
 func (w *Workspace) Beyond(name string) (limit string) {
-	dir := view.WithoutLinks(w.view, w.Dir())
-	top, limit := filepath.Dir(dir), "the directory above the workspace"
-	for up := dir; ; up = filepath.Dir(up) {
-		if _, err := w.view.Lstat(filepath.Join(up, ".git")); err == nil {
-			top, limit = up, "the git repository of the workspace"
-			break
-		}
-		if up == filepath.Dir(up) {
-			break
-		}
-	}
+	top, limit := w.Boundary()
 	if !filepath.IsAbs(name) {
-		name = filepath.Join(dir, name)
+		name = filepath.Join(view.WithoutLinks(w.view, w.Dir()), name)
 	}
 	if !relpath.IsWithin(view.WithoutLinks(w.view, name), top) {
 		return limit
 	}
 	return ""
+}
+
+// Boundary returns the git repository of the workspace or, without one, the parent directory of the workspace, and a
+// description of it for a message. An untrusted workspace, or a link in it, must not lead outside the boundary.
+func (w *Workspace) Boundary() (top, description string) {
+	dir := view.WithoutLinks(w.view, w.Dir())
+	for up := dir; ; up = filepath.Dir(up) {
+		if _, err := w.view.Lstat(filepath.Join(up, ".git")); err == nil {
+			return up, "the git repository of the workspace"
+		}
+		if up == filepath.Dir(up) {
+			return filepath.Dir(dir), "the directory above the workspace"
+		}
+	}
 }
 
 var policyKeys = keySpec{where: "a policy in `merge`", names: []string{"at", "list", "scalar"}}

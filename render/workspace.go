@@ -209,6 +209,9 @@ func (w *Workspace) Params() *yamltree.Node { return w.params }
 // Toolchains returns `toolchains` of tailor.yaml, or nil.
 func (w *Workspace) Toolchains() *yamltree.Node { return w.toolchains }
 
+// IsForOriginal reports whether the workspace was written for the original tailor, which requires `toolchains`.
+func (w *Workspace) IsForOriginal() bool { return w.forOriginal }
+
 // Slot returns the entry of `baseImages` with a name, or nil.
 func (w *Workspace) Slot(name string) *yamltree.Node { return w.slots[name] }
 

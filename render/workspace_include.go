@@ -31,6 +31,10 @@ func (i *Image) loadInclude(directive string, n *yamltree.Node) (id string, root
 	case Escapes(doc.err):
 		f.fail(CodeIncludeEscape, n, "`"+n.Value+"` is outside the workspace",
 			"move the file into the workspace, because tailor does not follow links that leave it")
+	case errors.Is(doc.err, fs.ErrNotExist) && (strings.Contains(n.Value, "#/") || strings.HasSuffix(n.Value, "#")):
+		f.fail(CodeIncludeTarget, n, "tailor includes only whole files, so the path cannot have a `#`",
+			"move the value into a file of its own and include that, or make it a param; only an unreleased branch of the "+
+				"original tailor can include one value of a file")
 	case errors.Is(doc.err, fs.ErrNotExist):
 		f.fail(CodeIncludeTarget, n, "the file `"+name+"` does not exist", i.w.missingIncludeHelp(n, name))
 	case doc.err != nil:

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"io/fs"
 	"path"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -18,8 +19,8 @@ import (
 )
 
 // memberDirs returns the sorted directories of all images: those in `images.members`, by default every direct
-// subdirectory of the root with an image.yaml. It omits those in `images.exclude` and those that a sparse checkout
-// hides. images is the `images` map of tailor.yaml.
+// subdirectory of the root with an image.yaml, and those that `images.autoDiscover` finds. It omits those in
+// `images.exclude` and those that a sparse checkout hides. images is the `images` map of tailor.yaml.
 func (w *Workspace) memberDirs(images *yamltree.Node, f *faults) []string {
 	members := f.stringList(images.Get("members"), "members")
 	var dirs, nonImages []string
@@ -28,7 +29,7 @@ func (w *Workspace) memberDirs(images *yamltree.Node, f *faults) []string {
 		nonImages = append(nonImages, ".")
 	}
 	checkout := revision.NewWorkTree(w.Context(), w.Dir()) // asks git only about a missing file
-	for _, m := range members {
+	for _, m := range append(members, w.autoDiscovered(images, checkout, f)...) {
 		dir := layout.MemberDir(m.Value)
 		switch {
 		case !f.expectLocalGlob(m):
@@ -50,6 +51,23 @@ func (w *Workspace) memberDirs(images *yamltree.Node, f *faults) []string {
 		f.add(w.overlookedImage(dir)...)
 	}
 	return slices.DeleteFunc(dirs, isExcluded)
+}
+
+// autoDiscovered returns a pattern of members for each directory in `images.autoDiscover`.
+func (w *Workspace) autoDiscovered(images *yamltree.Node, checkout *revision.WorkTree, f *faults) (patterns []Arg) {
+	for _, dir := range f.stringList(images.Get("autoDiscover"), "autoDiscover") {
+		name := path.Clean(dir.Value)
+		switch info, err := w.Stat(name); {
+		case !filepath.IsLocal(name) || Escapes(err):
+			f.failAt(CodeBadPattern, dir.Span, "`"+dir.Value+"` is outside the workspace", "write a path inside the workspace")
+		case err == nil && info.IsDir():
+			patterns = append(patterns, Arg{Value: path.Join(EscapeGlob(name), "*")})
+		case checkout.HiddenBelow(WithoutLinks(path.Join(w.Dir(), name))) == nil:
+			f.failAt(CodeNoMember, dir.Span, "`"+dir.Value+"` is not a directory",
+				"name a directory whose subdirectories are images; a pattern belongs in `members`")
+		}
+	}
+	return patterns
 }
 
 // decodeExclude decodes `images.exclude` and returns a function that reports whether a directory is excluded. It warns

@@ -30,6 +30,9 @@ tailor:
         members:
           description: "Directories of images, as paths or globs; \"*\" is the automatic set. A member without glob characters must be an image."
           allOf: [{ $ref: "#/definitions/texts" }]
+        autoDiscover:
+          description: Directories whose direct subdirectories are searched for images too.
+          allOf: [{ $ref: "#/definitions/texts" }]
         exclude:
           description: Paths or globs of members to leave out.
           allOf: [{ $ref: "#/definitions/texts" }]
@@ -48,6 +51,7 @@ tailor:
             type: object
             required: [format]
             properties:
+              compression: { $ref: "#/definitions/compression" }
               format:
                 description: The format of the image, a part of the slug.
                 anyOf:
@@ -173,6 +177,14 @@ image:
     params: { $ref: "#/definitions/params" }
     rpmSources: { $ref: "#/definitions/rpmSources" }
     extraDependencies: { $ref: "#/definitions/extraDependencies" }
+    extraParams: { $ref: "#/definitions/extraParams" }
+    inputs:
+      description: Built images of other cells, which the config can use as ${inputs.NAME}. They are built first.
+      type: [array, "null"]
+      items: { $ref: "#/definitions/input" }
+    dependsOn:
+      description: The names of images to build first. A change to them does not rebuild this image.
+      allOf: [{ $ref: "#/definitions/texts" }]
     merge: { $ref: "#/definitions/merge" }
     assets:
       description: Paths and globs, from the directory of the image, of files to copy beside the configs although no value names them.
@@ -205,6 +217,7 @@ fragment:
     params: { $ref: "#/definitions/params" }
     rpmSources: { $ref: "#/definitions/rpmSources" }
     extraDependencies: { $ref: "#/definitions/extraDependencies" }
+    extraParams: { $ref: "#/definitions/extraParams" }
     skip:
       description: "`true` drops the cells that the fragment applies to, unless a slug names the cell or --select one of the values of the fragment. The last fragment decides."
       type: [boolean, "null"]
@@ -271,7 +284,7 @@ selectorList:
       items: { $ref: "#/definitions/word" }
 
 base:
-  description: "What the image is made from: one of path, oci, azureLinux and ref. It may be absent."
+  description: "What the image is made from: one of path, oci, azureLinux, ref, image and cell. It may be absent."
   allOf:
     - { $ref: "#/definitions/mapSection" }
     - { $ref: "#/definitions/noUse" }
@@ -292,9 +305,15 @@ base:
           description: Such as `minimal-os`.
         version:
           description: Such as `3.0`, or `3.0.20250910` for one build.
+    image:
+      description: The name of the image to build on. Its cell is the one with the same values on the axes that both have.
+    output:
+      description: The format of that image, if it has several.
     cell:
-      description: The slug of the cell whose image is the base, such as `core_${arch}_vhdx`.
-      allOf: [{ $ref: "#/definitions/textOrDirective" }]
+      description: "Beside `image`, the values that choose its cell, such as `{ size: large }`. Without `image`, the slug of the cell to build on."
+      anyOf:
+        - { $ref: "#/definitions/textOrDirective" }
+        - type: object
     ref:
       description: The name of a slot of `baseImages` in tailor.yaml.
       allOf: [{ $ref: "#/definitions/textOrDirective" }]
@@ -304,6 +323,28 @@ base:
         - enum: [amd64, arm64, null, $unset]
         - { $ref: "#/definitions/template" }
         - { $ref: "#/definitions/directiveAlone" }
+
+input:
+  type: object
+  additionalProperties: false
+  required: [name, image]
+  properties:
+    name:
+      description: The NAME in ${inputs.NAME}.
+      allOf: [{ $ref: "#/definitions/text" }]
+    image:
+      description: The name of the other image. Its cell is the one with the same values on the axes that both have.
+      allOf: [{ $ref: "#/definitions/text" }]
+    output:
+      description: The format of that image, if it has several.
+      anyOf:
+        - { $ref: "#/definitions/format" }
+        - { $ref: "#/definitions/template" }
+        - type: "null"
+    cell:
+      description: "The values that choose its cell, such as `{ size: large }`."
+      type: [object, "null"]
+      additionalProperties: { $ref: "#/definitions/text" }
 
 outputs:
   description: "The formats in which the image is made, a list of maps with a `format`. Lists of image and fragments append."
@@ -325,12 +366,17 @@ output:
   properties:
     cosiCompressionLevel:
       description: How much a cosi or baremetal-image is compressed, from 1 to 22.
+    compression: { $ref: "#/definitions/compression" }
     format:
       description: The format of the image, a part of the slug.
       anyOf:
         - { $ref: "#/definitions/format" }
         - { $ref: "#/definitions/template" }
         - { $ref: "#/definitions/directiveAlone" }
+
+compression:
+  description: "`zstd` compresses a disk image after the build, and adds `.zst` to its name."
+  examples: [zstd]
 
 format:
   enum: [cosi, vhd, vhd-fixed, vhdx, qcow2, raw, iso, pxe-dir, pxe-tar, baremetal-image]
@@ -355,6 +401,26 @@ extraDependencies:
     - { $ref: "#/definitions/listSection" }
     - { $ref: "#/definitions/noUse" }
     - { $ref: "#/definitions/noInclude" }
+
+extraParams:
+  description: More flags for Image Customizer. Lists of image and fragments append, and no ${NAME} is filled in.
+  items:
+    if: { propertyNames: { pattern: "^[^$]" } }
+    then: { $ref: "#/definitions/extraParam" }
+  allOf:
+    - { $ref: "#/definitions/listSection" }
+    - { $ref: "#/definitions/noUse" }
+    - { $ref: "#/definitions/noInclude" }
+
+extraParam:
+  type: object
+  additionalProperties: false
+  required: [param]
+  properties:
+    param:
+      description: A flag, such as `--package-snapshot-time`.
+    value:
+      description: Its value, if it takes one.
 
 config:
   description: The Image Customizer config. Directives say how values meet those of other files.

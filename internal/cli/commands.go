@@ -48,10 +48,11 @@ func (s *run) cutExtraArgs() (extra []render.Arg) {
 	return extra
 }
 
-// wrapperFlags are the flags of tailor that a wrapper for Image Customizer may well have too. None of them says what to
-// build.
+// wrapperFlags are the flags of tailor that a wrapper for Image Customizer may well have too. Earlier releases passed them
+// on.
 var wrapperFlags = []string{
 	"verbose", "quiet", "color", "timestamps", "engine", "host", "log-dir", "ic-log-level", "checksums",
+	"arch", "output-dir", "build-dir-base", "clones",
 }
 
 // refuseOwnFlag reports arg, an argument after `--`, if it is a flag of the command. Image Customizer has none of

@@ -5,6 +5,10 @@ import "slices"
 // Table returns all habits.
 func Table() []Habit { return slices.Concat(commands, flags, keys) }
 
+// NoLock is the advice for a user of the original tailor who wants to pin what comes from registries.
+const NoLock = "tailor has no lock file and resolves no tags; to pin a container or a base image, end its name with " +
+	"`@sha256:DIGEST`"
+
 const (
 	leftToGit = "tailor has no equivalent; its files are in your repository, so use git"
 	noDeploy  = "tailor has no equivalent; it builds images, but does not publish or run them"
@@ -20,7 +24,7 @@ var commands = []Habit{
 		"use git to restore sources; tailor can regenerate a config from them"},
 	{Command, "lint check test verify vet doctor fsck", "validate CELLS", ""},
 	{Command, "generate gen compile all make", "render CELLS", ""},
-	{Command, "apply sync update upgrade replace", "WRITE CELLS", ""},
+	{Command, "apply sync upgrade replace", "WRITE CELLS", ""},
 	{Command, "bake buildx run install customize", "build --dry-run CELLS", "without `--dry-run`, this builds the images"},
 	{Command, "watch serve dev", "render --watch CELLS", ""},
 	{Command, "plan compare changes", "diff REV CELLS|WRITE --check CELLS", ""},
@@ -34,7 +38,13 @@ var commands = []Habit{
 	{Command, "new create scaffold", "add NAMES|add image NAMES|init NAMES|add --help", ""},
 	{Command, "rm delete del", "remove NAMES|remove --help", ""},
 	{Command, "mv move", "rename NAMES|rename --help", ""},
-	{Command, "adopt migrate convert", "import --help", ""},
+	{Command, "adopt migrate", "import --help", ""},
+	{Command, "convert", "", "to convert one file, run `imagecustomizer convert`; in a workspace, give an image " +
+		"`operation: convert`; to turn configs into a workspace, see `tailor import --help`"},
+	{Command, "lock update resolve", "", NoLock},
+	{Command, "bases", "", "tailor does not download the files of `baseImages`, so fetch them yourself; " +
+		"`tailor build --dry-run` names those that are missing"},
+	{Command, "notice", "", "the licenses of tailor and of its libraries are in the release archive"},
 	{Command, "man docs usage", "--help", ""},
 	{Command, "edit set patch label", "explain --blame CELL",
 		"tailor has no such command: edit the file that a value comes from, or edit an exported config and absorb it"},
@@ -94,12 +104,16 @@ var keys = []Habit{
 		"params: { size: 4G }", "write %s, and use it as `${size}`"},
 	{Key, "inherits inherit extends extend parent include includes import imports use uses resources bases components ref",
 		"config: { $use: common.yaml }", "write %s to merge a file into the config"},
-	{Key, "from depends dependsOn depends_on dependencies needs contexts", "base: { cell: core_amd64_vhdx }",
-		"write %s to build on the image of another cell"},
+	{Key, "from contexts", "base: { image: core }", "write %s to build on another image"},
+	{Key, "depends depends_on dependencies needs", "dependsOn: [core]",
+		"write %s in image.yaml to build another image first; to build on it, write `base: { image: core }`"},
+	{Key, "fragments", "",
+		"only an unreleased branch of the original tailor has this key; move each item into a file whose path is its " +
+			"`match`, such as `by-edition+arch/pro+arm64.yaml`"},
 	{Key, "baseImage", "base: { path: core.vhdx }", "write %s"},
 	{Key, "when if unless condition conditions for each foreach", "",
 		"tailor has no conditions or loops: the path of a fragment says when it applies, as in `by-edition/pro.yaml`"},
-	{Key, "patches patch patchesStrategicMerge patchesJson6902 overlays overrides override fragments transformers", "",
+	{Key, "patches patch patchesStrategicMerge patchesJson6902 overlays overrides override transformers", "",
 		"tailor finds fragments by their paths: write the change below `config:` in a file such as `by-edition/pro.yaml`"},
 	{Key, "priority order weight", "",
 		"fragments are merged in the order of the axes; `$default` and `$force` set the priority of a single value"},

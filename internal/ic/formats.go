@@ -25,7 +25,12 @@ var (
 	LiveFormats = []string{"iso", "pxe-dir", "pxe-tar"}
 	// PlainDiskFormats are the only formats that an image without a package manager can have.
 	PlainDiskFormats = []string{"vhd", "vhd-fixed", "vhdx", "qcow2", "raw"}
+	// ZstdFormats can have `compression: zstd`, a step that follows Image Customizer.
+	ZstdFormats = []string{"vhd", "vhd-fixed", "vhdx", "qcow2", "raw", "baremetal-image"}
 )
+
+// ZstdExtension ends the name of an image with `compression: zstd`.
+const ZstdExtension = ".zst"
 
 // Extension returns the file extension, with its dot, of an image in format. It is "" for a format that is a directory.
 // Image Customizer itself adds no extension.

@@ -10,6 +10,8 @@ import (
 const (
 	// BuildDirs has the build directory of each slug, so that builds can run at once.
 	BuildDirs = ".build"
+	// TempSuffix follows a slug in BuildDirs. That directory has the staged config and the uncompressed image.
+	TempSuffix = ".tmp"
 	// BaseCache has the base images from registries.
 	BaseCache = ".cache"
 	// BuildLogs has the log of each slug, unless `--log-dir` names another directory.
@@ -40,10 +42,25 @@ const (
 	CleanLock = ".clean-lock"
 	// PreviousPrefix precedes the name of the last good image while that is set aside.
 	PreviousPrefix = ".previous-"
+	// CloneMark precedes the number of a clone in the names of its image and its log.
+	CloneMark = "_clone"
 )
 
 // IgnoreAll is the text of the .gitignore in a directory of images that tailor has created.
 const IgnoreAll = "*\n"
+
+// WithoutCloneMark returns the name of an image or a log without the mark and the number of a clone.
+func WithoutCloneMark(name string) string {
+	at := strings.LastIndex(name, CloneMark)
+	if at < 0 {
+		return name
+	}
+	numbered := name[at+len(CloneMark):]
+	if rest := strings.TrimLeft(numbered, "0123456789"); rest != numbered && (rest == "" || rest[0] == '.') {
+		return name[:at] + rest
+	}
+	return name
+}
 
 // IsBuildState reports whether name, in a directory of images, is one of the hidden entries that builds keep there.
 func IsBuildState(name string) bool {

@@ -85,7 +85,7 @@ func (s *search) linkBaseImage(name, shown string) {
 	target := filepath.Join(s.b.Dir, name)
 	info, err := s.b.root.Stat(name)
 	if render.Escapes(err) { // whoever packs the output directory would follow the link
-		s.noteOutside(shown)
+		s.noteOutside(name, shown)
 	}
 	if err != nil || !info.Mode().IsRegular() || render.InGit(name) || strings.HasPrefix(path.Base(name), Reserved) {
 		return

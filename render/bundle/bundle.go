@@ -22,6 +22,7 @@ import (
 	"tailor/internal/diag"
 	"tailor/internal/layout"
 	"tailor/internal/packed"
+	"tailor/internal/relpath"
 	"tailor/internal/source"
 	"tailor/internal/view"
 	"tailor/render"
@@ -43,8 +44,8 @@ type Options struct {
 	CheckOnly bool
 	// AllowMissing accepts configs that name missing files.
 	AllowMissing bool
-	// ForBuild says that images will be built. A Git LFS pointer, an empty submodule and a script that Image Customizer
-	// refuses are then errors, even with NoAssets, unless their warning is turned off.
+	// ForBuild says that images will be built. A Git LFS pointer, an empty submodule, a script that Image Customizer
+	// refuses and a file that it cannot reach are then errors, even with NoAssets, unless their warning is turned off.
 	ForBuild bool
 	// Conversions also collects the images that are only converted. They follow the other selected configs.
 	Conversions bool
@@ -82,7 +83,7 @@ type Bundle struct {
 	// Dir is the root of FS, an absolute path of the operating system.
 	Dir string
 	// Files are the files that were read and Dirs the directories that were searched, apart from those that define the
-	// workspace. Both are relative to Dir.
+	// workspace. Both are relative to Dir. In a workspace of the original tailor, they may be above it.
 	Files, Dirs []string
 	// Patterns are the globs with which scripts and `assets:` name assets. They are relative to Dir.
 	Patterns []string
@@ -130,7 +131,7 @@ type Config struct {
 	Assets []*Asset
 	// Dependencies are the files of `extraDependencies` and `rpmSources`. They are not copied.
 	Dependencies []*Asset
-	// Parents are the cells that the image is made from, whether they are selected or not.
+	// Parents are the cells that the image is made from or waits for, whether they are selected or not.
 	Parents []Parent
 	// Digest is a hash of everything that the image is made from.
 	Digest string
@@ -174,7 +175,14 @@ func openBundle(w *render.Workspace) (b *Bundle, prefix string, err error) {
 	b = &Bundle{Sources: FileSet{}}
 	dir := view.WithoutLinks(w.View(), w.Dir())
 	b.Dir = filepath.Join(dir, w.Settings.BundleRoot)
-	b.root, err = view.OpenRoot(w.View(), b.Dir)
+	if w.IsForOriginal() {
+		if top, _ := w.Boundary(); top != b.Dir && relpath.IsWithin(b.Dir, top) {
+			b.root, err = openWideRoot(w.View(), b.Dir, top)
+		}
+	}
+	if b.root == nil || err != nil {
+		b.root, err = view.OpenRoot(w.View(), b.Dir)
+	}
 	if err == nil {
 		prefix, err = filepath.Rel(b.Dir, dir)
 	}

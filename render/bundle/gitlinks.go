@@ -26,7 +26,7 @@ func (s *search) addSymlinkInputs(name string, first int) {
 // Results are cached for each image.
 func (s *search) symlinksOnPath(name string) []*Asset {
 	links, cached := s.img.symlinkCache[name]
-	if cached || name == "." || !fs.ValidPath(name) {
+	if cached || name == "." || !s.b.canRead(name) {
 		return links
 	}
 	s.img.symlinkCache[name] = nil // ends a cycle

@@ -12,13 +12,15 @@ import (
 	"tailor/render"
 )
 
-// Parent is a cell whose image another cell is built from. Its digest is part of the child's digest.
+// Parent is a cell that is built before another one. Unless it is OrderOnly, its digest is part of the child's digest.
 type Parent struct {
 	*Config
 
 	// IsBase is true for the child's base image, and false for an image that the child packs, as an installer does, or
 	// only depends on.
 	IsBase bool
+	// OrderOnly is true for an item of `dependsOn`. The child is not made from that image.
+	OrderOnly bool
 	// Packed is the bundle path at which the child reads a packed image. It is "" for a base image and for a mere
 	// dependency.
 	Packed string
@@ -41,12 +43,22 @@ func (c *Config) Ancestors() (all []*Config) {
 	return all
 }
 
+// MadeFrom returns the Parents without those that only come first.
+func (c *Config) MadeFrom() []Parent {
+	isOrderOnly := func(p Parent) bool { return p.OrderOnly }
+	if !slices.ContainsFunc(c.Parents, isOrderOnly) {
+		return c.Parents
+	}
+	return slices.DeleteFunc(slices.Clone(c.Parents), isOrderOnly)
+}
+
 // parentRef is a value that may name the image of another cell. The graph resolves it to a [Parent].
 type parentRef struct {
 	Parent // without a Config
 
 	producers []*render.Rendering // the cells that write the named image
-	bySlug    bool                // it is a `base.cell`
+	bySlug    bool                // it cannot mean a plain file
+	isLenient bool                // only a build fails if it has no parent
 }
 
 // graph links configs to their parents.
@@ -85,23 +97,69 @@ func (g *graph) linkParents(c *Config, f *finder, plan *render.Plan) {
 		return
 	}
 	g.stack = append(g.stack, c.Output.Slug)
-	for _, ref := range append(g.baseRef(c, f.images[c.Cell.Image]), c.inputs.imageRefs...) {
+	for _, ref := range slices.Concat(g.baseRef(c, f.images[c.Cell.Image]), c.inputs.imageRefs, g.declaredRefs(c)) {
 		g.linked[c] = true
 		r := g.chooseProducer(c, ref)
-		if r == nil {
+		if r == nil || ref.bySlug && c.hasParent(r.Output.Slug) {
 			continue
 		}
 		if at := slices.Index(g.stack, r.Output.Slug); at >= 0 {
-			g.reportNoParent(c, ref,
-				"`"+r.Output.Slug+"` would be built from itself: "+strings.Join(g.stack[at:], " ← ")+" ← "+
-					r.Output.Slug,
-				"name another image, or a copy in another directory")
+			g.reportCycle(c, ref, append(slices.Clone(g.stack[at:]), r.Output.Slug))
 			continue
 		}
 		ref.Config = g.parentConfig(r, plan)
 		c.Parents = append(c.Parents, ref.Parent)
 	}
 	g.stack = g.stack[:len(g.stack)-1]
+}
+
+func (c *Config) hasParent(slug string) bool {
+	return slices.ContainsFunc(c.Parents, func(p Parent) bool { return p.Output.Slug == slug })
+}
+
+// reportCycle reports that ref closes a cycle of slugs.
+func (g *graph) reportCycle(c *Config, ref parentRef, cycle []string) {
+	verb, help := "be built from", "name another image, or a copy in another directory"
+	if ref.OrderOnly {
+		verb, help = "wait for", "remove this item of `dependsOn`"
+	}
+	g.reportNoParent(c, ref, "`"+cycle[0]+"` would "+verb+" itself: "+strings.Join(cycle, " ← "), help)
+}
+
+// declaredRefs returns a reference for each cell that `inputs` and `dependsOn` name, and reports a `base.image` that
+// has no cell.
+func (g *graph) declaredRefs(c *Config) (refs []parentRef) {
+	for _, declared := range c.Cell.References() {
+		if declared.Fault != nil {
+			g.reportBaseFault(c, *declared.Fault)
+		}
+		if declared.Key == render.KeyBase {
+			continue
+		}
+		for _, slug := range declared.Slugs {
+			ref := parentRef{bySlug: true}
+			ref.At = declared.Image.Label("")
+			ref.OrderOnly = declared.Key == render.KeyDependsOn
+			ref.producers = g.lookupSlug(c, ref, slug)
+			if ref.producers != nil {
+				refs = append(refs, ref)
+			}
+		}
+	}
+	return refs
+}
+
+// reportBaseFault reports the fault of a `base.image`. It is an error only for a build, and only if the key can be meant
+// for tailor: beside another base, a value that names no image may be a note for some other program.
+func (g *graph) reportBaseFault(c *Config, d diag.Diagnostic) {
+	isNote := d.Code == render.CodeTwoBases && g.w.Image(c.Base.Get("image").Value) == nil && !g.w.IsForOriginal()
+	if d.Code != render.CodeTwoBases {
+		d.Code = render.CodeNoParent // the others cannot be warnings
+	}
+	if !g.o.ForBuild || isNote {
+		d.Severity = diag.Warning
+	}
+	g.report.AddIn(c.Output.Slug, d)
 }
 
 // parentConfig returns the config for the parent r, with its own parents linked. It creates the config if r is not
@@ -138,7 +196,11 @@ func (g *graph) baseRef(c *Config, img *image) []parentRef {
 	switch {
 	case c.Cell.Image.Operation == ic.Create || base.Image != "":
 	case base.Cell != "":
-		ref.At, ref.bySlug = c.Base.Get("cell").Label(""), true
+		name := c.Base.Get("cell")
+		if paired := pairedBase(c.Rendering); paired != nil {
+			name, ref.isLenient = paired.Image, paired.Pins == nil
+		}
+		ref.At, ref.bySlug = name.Label(""), true
 		ref.producers = g.lookupSlug(c, ref, base.Cell)
 	case base.Path != "":
 		ref.At = cmp.Or(g.w.Slot(c.Cell.BaseImage), c.Base).Get("path").Label("")
@@ -152,6 +214,14 @@ func (g *graph) baseRef(c *Config, img *image) []parentRef {
 	return []parentRef{ref}
 }
 
+// pairedBase returns the reference of `base.image` if that has a cell, and otherwise nil.
+func pairedBase(r render.Rendering) *render.Reference {
+	if refs := r.Cell.References(); len(refs) > 0 && refs[0].Key == render.KeyBase && refs[0].Fault == nil {
+		return &refs[0]
+	}
+	return nil
+}
+
 // lookupSlug returns the one cell that has slug. If there is none, it reports an error at ref and returns nil.
 func (g *graph) lookupSlug(c *Config, ref parentRef, slug string) []*render.Rendering {
 	switch img := g.producers.renderImage(g.w.Image(matrix.Image(slug))); {
@@ -161,9 +231,11 @@ func (g *graph) lookupSlug(c *Config, ref parentRef, slug string) []*render.Rend
 		g.reportNoParent(c, ref, "the base `"+slug+"` is not a cell",
 			diag.Suggest(slug, slices.Sorted(maps.Keys(img.bySlug)), "write the full slug of a cell; `tailor "+
 				"slugs` lists them"))
-	default:
+	case ref.IsBase:
 		g.reportNoParent(c, ref, "the image of the base `"+slug+"` has errors",
 			"`tailor validate "+matrix.Image(slug)+"` shows them")
+	default:
+		g.reportNoParent(c, ref, "the image of `"+slug+"` has errors", "`tailor validate "+matrix.Image(slug)+"` shows them")
 	}
 	return nil
 }
@@ -205,7 +277,7 @@ func (g *graph) chooseProducer(c *Config, ref parentRef) *render.Rendering {
 // warning, unless it names an image other than the base and [Options.ForBuild] is set.
 func (g *graph) reportNoParent(c *Config, ref parentRef, message, help string) {
 	d := diag.Diagnostic{Code: render.CodeNoParent, Message: message, Help: help, Labels: []diag.Label{ref.At}}
-	if !ref.bySlug && (ref.IsBase || !g.o.ForBuild) {
+	if !ref.bySlug && (ref.IsBase || !g.o.ForBuild) || ref.isLenient && !g.o.ForBuild {
 		d.Severity = diag.Warning
 	}
 	g.report.AddIn(c.Output.Slug, d)

@@ -26,6 +26,7 @@ type problem struct {
 	reason   string
 	help     string
 	included bool // the file is still copied and still affects the digest
+	staging  staging
 }
 
 // message returns the text of the diagnostic for p. Unless p.included is set, it says that the file is not copied.
@@ -49,18 +50,12 @@ func (p problem) notInDigestMessage() string {
 
 // noteSkipped records a problem with a file that is neither copied nor included in the digest.
 func (s *search) noteSkipped(code diag.Code, shown, why, help string) {
-	s.problems = append(s.problems, problem{code, shown, why, help, false})
+	s.problems = append(s.problems, problem{code: code, shown: shown, reason: why, help: help})
 }
 
 // noteBadCopy records a problem with a file that is copied, but whose copy is not what the image needs.
 func (s *search) noteBadCopy(code diag.Code, shown, what, help string) {
-	s.problems = append(s.problems, problem{code, shown, what, help, true})
-}
-
-// noteOutside records that the path shown is skipped because it is outside the workspace.
-func (s *search) noteOutside(shown string) {
-	s.noteSkipped(render.CodeAssetOutside, shown, "it is outside the workspace",
-		"move it into the workspace, or set `render.bundleRoot` in tailor.yaml to a directory that contains both")
+	s.problems = append(s.problems, problem{code: code, shown: shown, reason: what, help: help, included: true})
 }
 
 // noteIrregular records that the path shown is skipped because it cannot be an asset, such as a device or a broken
@@ -86,6 +81,10 @@ func (m mention) warning(code diag.Code, message, help string) diag.Diagnostic {
 func (f *finder) diagnose(got *searchResult, m mention) []diag.Diagnostic {
 	var out []diag.Diagnostic
 	for _, p := range got.problems {
+		if found, isDone := f.diagnoseStaged(p, m); isDone {
+			out = append(out, found...)
+			continue
+		}
 		switch {
 		case f.isExport() || p.code == render.CodeSetID && m.setsMode:
 		case got.kind != inInputImage && f.stopsBuild(p.code): // a base image may be fetched later

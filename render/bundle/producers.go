@@ -58,6 +58,9 @@ func (m *producerIndex) renderImage(img *render.Image) *renderedImage {
 	for i, r := range all {
 		out.bySlug[r.Output.Slug] = &all[i]
 		out.byImage[r.Output.ImageFile()] = append(out.byImage[r.Output.ImageFile()], &all[i])
+		if plain := strings.TrimSuffix(r.Output.ImageFile(), ic.ZstdExtension); r.Output.Zstd {
+			out.byImage[plain] = append(out.byImage[plain], &all[i])
+		}
 		if n := ic.FieldOutputFile.In(r.Config); n != nil {
 			name := m.absPath(path.Join(m.prefix, img.Dir), n.Value)
 			out.byOutput[name] = append(out.byOutput[name], &all[i])
@@ -102,12 +105,13 @@ func (m *producerIndex) forPath(img *image, name string) []*render.Rendering {
 }
 
 // forFileName returns the cells whose built image is called file. SLUG.EXTENSION also matches a cell that has an
-// `imageName`.
+// `imageName` or a `compression`.
 func (m *producerIndex) forFileName(file string) []*render.Rendering {
 	last := strings.LastIndexByte(file, '_') + 1
 	format, _, _ := strings.Cut(file[last:], ".")
 	slug := file[:last] + format
-	if r := m.renderImage(m.w.Image(matrix.Image(slug))).bySlug[slug]; r != nil && file == slug+ic.Extension(format) {
+	r, plain := m.renderImage(m.w.Image(matrix.Image(slug))).bySlug[slug], slug+ic.Extension(format)
+	if r != nil && (file == plain || r.Output.Zstd && file == plain+ic.ZstdExtension) {
 		return []*render.Rendering{r}
 	}
 	for _, img := range m.w.Images {

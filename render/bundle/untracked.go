@@ -22,6 +22,9 @@ type Untracked struct {
 	Path string
 	// Generated is true if a later step makes it, and Copied if the config reads it in the output directory.
 	Generated, Copied bool
+	// Staged is true if the config names it by a relative path, but it has no place in the output directory. A build must
+	// then give Image Customizer a copy of the config from which that path leads to it. The digest may cover such a file.
+	Staged bool
 	// Optional is true for the directory of a glob, which may match nothing.
 	Optional bool
 	// Glob, if set, selects names in the directory Path. It needs no quoting in a shell.
@@ -55,10 +58,10 @@ func (c *Config) OpenPlaces() []string {
 // those outside the bundle. See [Untracked]. name is the bundle path of r.
 func (s *search) noteUntracked(r request, name string) {
 	for _, p := range s.problems {
-		if r.kind.isDeclared() && p.isOutside() {
+		if r.kind.isDeclared() && p.isOutside() || p.staging.isStaged() {
 			s.untracked = append(s.untracked, Untracked{
 				Path: relpath.Resolve(r.dir, p.shown), Required: r.kind == inFileField && path.IsAbs(p.shown),
-				NamedAt: s.namedAt.Span,
+				NamedAt: s.namedAt.Span, Staged: p.staging.isStaged(),
 			})
 		}
 	}
@@ -111,6 +114,7 @@ func (r request) mayMatch(name, glob string) bool {
 func (s *search) addGenerated(name, glob string, optional bool) {
 	u := Untracked{
 		Path: name, Generated: true, Copied: s.kind.isCopied() && fs.ValidPath(name), Optional: optional, Glob: glob,
+		Staged: isAbove(name) && s.needsStaging(name),
 	}
 	if s.kind.isDeclared() {
 		u.NamedAt = s.namedAt.Span

@@ -42,6 +42,7 @@ func (c Cell) inputs() *yamltree.Node {
 	add("baseImage", c.Slot)
 	add("rpmSources", c.RPMSources)
 	add("extraDependencies", c.ExtraDependencies)
+	add("extraParams", c.ExtraParams)
 	return yamltree.NewMap(entries, source.Span{})
 }
 
@@ -74,7 +75,7 @@ func fileChange(shown, name, change string) *Change {
 // changedParents returns a change for the image of each parent that is not the same on both sides.
 func changedParents(old, cell Cell) (out []*Change) {
 	digests := map[string][2]string{}
-	for side, parents := range [][]bundle.Parent{old.Parents, cell.Parents} {
+	for side, parents := range [][]bundle.Parent{old.MadeFrom(), cell.MadeFrom()} {
 		for _, p := range parents {
 			name := path.Join(layout.DefaultImages, p.Output.ImageFile())
 			both := digests[name]
@@ -124,15 +125,17 @@ func Affected(from, to []Cell) (affected, removed []string) {
 // reaches all, a source those that it applies to, and another file those that name it. Files are paths from the root; a
 // directory stands for what is in it, and a link also for what it leads to.
 func Reached(cells []Cell, workspace render.Place, files []string) []string {
-	r := reach{dir: workspace.Dir, named: map[string]bool{}, files: map[string]bool{}, inputs: &bundle.InputFilter{}}
+	r := reach{
+		dir: workspace.Dir, named: map[string]bool{}, files: map[string]bool{}, parents: map[*bundle.Config]bool{},
+		inputs: &bundle.InputFilter{},
+	}
 	for _, file := range files {
 		name := filepath.Join(r.dir, file)
 		r.named[name], r.named[render.WithoutLinks(name)] = true, true
 	}
 	var out []string
 	for _, c := range cells {
-		isReached := func(parent *bundle.Config) bool { return r.hasCell(Cell{Config: *parent}) }
-		if r.hasFile(workspace.Marker) || r.hasCell(c) || slices.ContainsFunc(c.Ancestors(), isReached) {
+		if r.hasFile(workspace.Marker) || r.hasCell(c) || r.hasParentOf(&c.Config) {
 			out = append(out, c.Output.Slug)
 		}
 	}
@@ -141,10 +144,11 @@ func Reached(cells []Cell, workspace render.Place, files []string) []string {
 
 // reach is the state of [Reached]. It remembers its answers, because cells share most files.
 type reach struct {
-	dir    string
-	named  map[string]bool // absolute paths
-	files  map[string]bool
-	inputs *bundle.InputFilter
+	dir     string
+	named   map[string]bool // absolute paths
+	files   map[string]bool
+	parents map[*bundle.Config]bool
+	inputs  *bundle.InputFilter
 }
 
 func (r reach) hasCell(c Cell) bool {
@@ -155,6 +159,16 @@ func (r reach) hasCell(c Cell) bool {
 	}
 	return slices.ContainsFunc(sourcesOf(c.Cell), r.hasFile) || r.inputs.Has(&c.Config, isInput) ||
 		slices.ContainsFunc(c.Named, has) || base != "" && r.hasFile(base) // a base image is no input of the digest
+}
+
+// hasParentOf reports whether the files reach a cell that c is made from, directly or not.
+func (r reach) hasParentOf(c *bundle.Config) bool {
+	return slices.ContainsFunc(c.MadeFrom(), func(p bundle.Parent) bool {
+		if _, known := r.parents[p.Config]; !known {
+			r.parents[p.Config] = r.hasCell(Cell{Config: *p.Config}) || r.hasParentOf(p.Config)
+		}
+		return r.parents[p.Config]
+	})
 }
 
 func (r reach) hasFile(file string) bool {

@@ -72,14 +72,15 @@ func (r *run) commands(c CommandOptions) (*CallList, error) {
 	return planner.List(b, &r.report), nil
 }
 
-// checkPrintable reports an unknown format, and options with characters that the format cannot print.
-func (r *run) checkPrintable(c CommandOptions) {
+// checkPrintable reports an unknown format, and options with characters that the format cannot print. more are the
+// values of other options.
+func (r *run) checkPrintable(c CommandOptions, more ...string) {
 	if formats := []string{"sh", "json", "make", "ninja"}; c.Format != "" && !slices.Contains(formats, c.Format) {
 		r.usageError(r.Origin, "`Format` cannot be `"+c.Format+"`", "write "+diag.Either(formats))
 	}
 	oneLine := c.Format == "make" || c.Format == "ninja"
 	isBad := func(r rune) bool { return unicode.IsControl(r) && r != '\t' && (r != '\n' || oneLine) }
-	for _, text := range append(source.Values(c.Extra), c.Configs, c.Images, strings.TrimSpace(c.Program)) {
+	for _, text := range slices.Concat(source.Values(c.Extra), more, []string{c.Configs, c.Images, strings.TrimSpace(c.Program)}) {
 		if strings.ContainsFunc(text, isBad) {
 			r.usageError(r.Origin.File.Find(text), "the argument has a line break or another control character",
 				"write it on one line")

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"tailor/internal/diag"
+	"tailor/internal/source"
 	"tailor/matrix"
 	"tailor/render"
 )
@@ -47,6 +48,38 @@ func (r *run) keepShard() {
 	all := r.plan.Shard(k, n)
 	if len(r.plan.Cells) == 0 && !r.failed() { // not an error: there may be more shards than cells
 		r.Notify(fmt.Sprintf("shard %d/%d is empty: the selection has %s", k, n, diag.Count(all, "cell")))
+	}
+}
+
+// parseArches splits the values of `--arch` at commas, and reports unknown ones.
+func (r *run) parseArches(args []render.Arg) (arches []render.Arg) {
+	for _, arg := range args {
+		for name := range strings.SplitSeq(arg.Value, ",") {
+			if !matrix.ValidArch(name) {
+				r.usageError(arg.Span, "`--arch` cannot be `"+name+"`", "write "+diag.Either(matrix.Arches))
+			}
+			arches = append(arches, render.Arg{Value: name, Span: arg.Span})
+		}
+	}
+	return arches
+}
+
+// keepNamedArches removes the cells from the plan that are for none of r.arches.
+func (r *run) keepNamedArches() {
+	if r.failed() {
+		return
+	}
+	names, isWanted := source.Values(r.arches), map[string]bool{}
+	for _, c := range r.plan.Cells {
+		for _, o := range c.Outputs {
+			isWanted[o.Slug] = slices.Contains(names, c.Arch)
+		}
+	}
+	r.plan.Keep(func(slug string) bool { return isWanted[slug] })
+	r.plan.Partial = true
+	if len(r.plan.Cells) == 0 && r.ChangedSince.Value == "" {
+		r.report.Add(diag.New(render.CodeEmptySelection, r.arches[0].Span, "no selected cell is for "+diag.Either(names),
+			"remove `--arch`, or select other cells"))
 	}
 }
 

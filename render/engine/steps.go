@@ -52,7 +52,11 @@ func (r *run) planCells() error {
 			return cmp.Or(err, errReported)
 		}
 	}
-	r.keepArch()
+	if r.arches != nil {
+		r.keepNamedArches()
+	} else {
+		r.keepArch()
+	}
 	r.keepShard()
 	return nil
 }

@@ -57,5 +57,7 @@ func (r *run) validate(v ValidateOptions) ([]ImageInfo, error) {
 	return infosOf(w, slugs), nil
 }
 
-// convertsCell reports whether a cell converts the image of another, which must then exist.
-func convertsCell(c *render.Cell) bool { return c.Image.Converts() && c.ResolvedBase().Cell != "" }
+// convertsCell reports whether a cell is a conversion that names other cells, which must then exist.
+func convertsCell(c *render.Cell) bool {
+	return c.Image.Converts() && (c.ResolvedBase().Cell != "" || c.References() != nil)
+}

@@ -29,7 +29,7 @@ type mergeOrder struct {
 // parent is a cell whose image the explained cell is built from. Site is the value that names it.
 type parent struct {
 	Slug string `json:"slug"`
-	// Role is `base` or `packed`.
+	// Role is `base`, `packed` or `dependsOn`.
 	Role string `json:"role"`
 	Site place  `json:"site"`
 }
@@ -101,6 +101,8 @@ func (p Printer) mergeOrderOf(c *render.Cell) mergeOrder {
 			one := parent{from.Output.Slug, "packed", p.placeOf(from.At.Span)}
 			if from.IsBase {
 				one.Role = "base"
+			} else if from.OrderOnly {
+				one.Role = render.KeyDependsOn
 			}
 			if !slices.ContainsFunc(out.Parents, func(known parent) bool { return known.Slug == one.Slug }) {
 				out.Parents = append(out.Parents, one)
@@ -133,7 +135,11 @@ func (o mergeOrder) text() string {
 	}
 	parents := make([]string, len(o.Parents))
 	for i, from := range o.Parents {
-		parents[i] = fmt.Sprintf("\nfrom  %s   (%s, %s)", from.Slug, from.Role, from.Site)
+		word := "from"
+		if from.Role == render.KeyDependsOn {
+			word = "after"
+		}
+		parents[i] = fmt.Sprintf("\n%-5s %s   (%s, %s)", word, from.Slug, from.Role, from.Site)
 	}
 	head += strings.Join(parents, "")
 	var rows [][]string

@@ -64,7 +64,7 @@ func isSetting(e yamltree.Entry) bool {
 	case "selectors":
 		return v.Get("include") != nil || v.Get("exclude") != nil
 	}
-	return e.Key.Name == "rpmSources" || e.Key.Name == "extraDependencies"
+	return slices.Contains([]string{"rpmSources", "extraDependencies", "extraParams", "dependsOn"}, e.Key.Name)
 }
 
 // settingHelp returns the help about an entry at the top of a config that was meant for tailor, or "".

@@ -55,6 +55,7 @@ func (l *Linter) paramUsage(img *render.Image) (defined map[string][]source.Span
 	// The names that each param uses; "" is for everything else.
 	uses := map[string][]string{"": slices.Concat(
 		templateNames(l.w.DefaultOutputs()), templateNames(img.Node().Get("fileName")), templateNames(img.ImageName()),
+		templateNames(img.Node().Get(render.KeyInputs)),
 	)}
 	add := func(params *yamltree.Node) {
 		for _, p := range paramEntries(params) {

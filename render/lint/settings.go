@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 
 	"tailor/directives"
 	"tailor/internal/diag"
@@ -100,8 +101,8 @@ func (l *Linter) idleChecks() {
 	}
 }
 
-// ignoredKeys warns of misspelt keys in `base`, `outputs` and `defaults`. These may have keys for other tools, so an
-// unknown one is no error.
+// ignoredKeys warns of unknown keys in `base`, and of misspelt ones in `outputs` and `defaults`. Earlier releases left
+// them to other tools, so they are no errors.
 func (l *Linter) ignoredKeys() {
 	l.ignoredKeysIn(l.w.Node(), "defaults")
 	for _, img := range l.plan.Images() {
@@ -111,11 +112,11 @@ func (l *Linter) ignoredKeys() {
 	}
 }
 
-// ignoredKeysIn warns of keys in the given sections of root that look like typos of known keys.
+// ignoredKeysIn is ignoredKeys for the given sections of root.
 func (l *Linter) ignoredKeysIn(root *yamltree.Node, sections ...string) {
-	output := []string{"format", "cosiCompressionLevel"}
+	output := []string{"format", "cosiCompressionLevel", "compression"}
 	known := map[string][]string{
-		"base":                {"path", "oci", "azureLinux", "ref", "cell", "arch"},
+		"base":                {"path", "oci", "azureLinux", "ref", "image", "output", "cell", "arch"},
 		"base.oci":            {"uri", "platform"},
 		"base.azureLinux":     {"variant", "version"},
 		"outputs[*]":          output,
@@ -130,10 +131,19 @@ func (l *Linter) ignoredKeysIn(root *yamltree.Node, sections ...string) {
 			keys := known[s.path.String()]
 			for _, e := range s.node.Entries {
 				i := slices.IndexFunc(keys, func(key string) bool { return isKeyTypo(e.Key.Name, key) })
-				if i >= 0 && !isEdit(e.Value) {
-					l.report.Add(warning(render.CodeIgnoredKey, "tailor ignores the key `"+e.Key.Name+"`",
-						"did you mean `"+keys[i]+"`?", labelAt(s.node, e.Key.Span)))
+				var help string
+				switch {
+				case keys == nil || slices.Contains(keys, e.Key.Name) || strings.HasPrefix(e.Key.Name, "$"):
+					continue
+				case i >= 0 && !isEdit(e.Value):
+					help = "did you mean `" + keys[i] + "`?"
+				case section == "base" && !directives.IsUnset(e.Value):
+					help = "remove it; the keys of `" + s.path.String() + "` are " + diag.List(keys)
+				default:
+					continue
 				}
+				l.report.Add(warning(render.CodeIgnoredKey, "tailor ignores the key `"+e.Key.Name+"`", help,
+					labelAt(s.node, e.Key.Span)))
 			}
 		})
 	}

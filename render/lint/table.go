@@ -111,7 +111,8 @@ func sourceLints() []lint {
 		},
 		{codes: codes(render.CodeCapturedName), doc: "a name that its script sets too", document: (*Linter).checkScriptVars},
 		{codes: codes(render.CodeWrongLevel), doc: "a key at the wrong level", document: (*Linter).checkKeyLevels},
-		{codes: codes(render.CodeIgnoredKey), doc: "a misspelt key that is ignored", finish: (*Linter).ignoredKeys},
+		{codes: codes(render.CodeIgnoredKey), doc: "an unknown key that is ignored", finish: (*Linter).ignoredKeys},
+		{codes: codes(render.CodeOriginalText), doc: "what the original reads in another way", image: (*Linter).originalTexts},
 		{
 			codes: codes(render.CodeNoSuchCell, matrix.CodeUnusedSelector), doc: "a fragment or selector without cells",
 			image: (*Linter).neverApplies,

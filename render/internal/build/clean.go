@@ -143,17 +143,23 @@ func (c *cleaner) deleteRest(ctx context.Context, cell *recordedCell, images []*
 	if c.Old && c.Slugs[cell.slug] || cell.isShared {
 		return
 	}
-	c.delete(ctx, logFile(c.Images, c.Logs, cell.slug))
+	logs, log := filepath.Split(logFile(c.Images, c.Logs, cell.slug))
+	for _, name := range namesIn(logs) {
+		if name == log || layout.WithoutCloneMark(name) == log {
+			c.delete(ctx, filepath.Join(logs, name))
+		}
+	}
 	if c.deleteBuildDirs(ctx, cell.slug) && isEmpty {
 		c.deleteState(ctx, cell.lastRecord, cell.dir)
 	}
 }
 
-// deleteBuildDirs deletes the build directory of slug and those of its killed builds. It reports whether all are gone.
+// deleteBuildDirs deletes the build directory of slug and what its killed builds have left. It reports whether all
+// are gone.
 func (c *cleaner) deleteBuildDirs(ctx context.Context, slug string) bool {
 	dirs, areGone := filepath.Join(c.Images, layout.BuildDirs), true
 	for _, name := range namesIn(dirs) {
-		if name == slug || strings.HasPrefix(name, slug+".killed.") {
+		if name == slug || name == slug+layout.TempSuffix || strings.HasPrefix(name, slug+".killed.") {
 			areGone = c.delete(ctx, filepath.Join(dirs, name)) && areGone
 		}
 	}

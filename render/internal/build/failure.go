@@ -22,9 +22,10 @@ const codeFailed diag.Code = "T0710"
 // exitNotFound is the exit status of a shell that cannot find a program.
 const exitNotFound = 127
 
-// buildError returns the diagnostic for the failed build r. log is its output. err is the error of the script, or nil
-// if the script succeeded but left no image.
-func (b *builder) buildError(r Result, log string, err error) diag.Diagnostic {
+// buildError returns the diagnostic for the failed call with index i. log is its output. err is the error of the
+// script, or nil if the script succeeded but left no image.
+func (b *builder) buildError(i int, log string, err error) diag.Diagnostic {
+	r := b.results[i]
 	d := diag.Diagnostic{Code: codeFailed, Message: "the build of `" + r.Slug + "` failed"}
 	exit, hasRun := errors.AsType[*exec.ExitError](err)
 	pathErr, _ := errors.AsType[*fs.PathError](err)
@@ -35,7 +36,7 @@ func (b *builder) buildError(r Result, log string, err error) diag.Diagnostic {
 		if commands.Engine(b.list) != "" {
 			d.Help = "the engine must run on this machine, or share these directories with it"
 		}
-	case pathErr != nil && pathErr.Path == b.logFile(r.Slug):
+	case pathErr != nil && pathErr.Path == b.logOf(i):
 		return b.writeError(pathErr.Path, err)
 	case !hasRun:
 		d.Message += ": " + err.Error()
@@ -49,7 +50,7 @@ func (b *builder) buildError(r Result, log string, err error) diag.Diagnostic {
 		b.addCause(&d, exit, log)
 	}
 	if log != "" {
-		d.Notes = append(d.Notes, "the end of "+b.logFile(r.Slug)+":\n"+subprocess.Shorten(log))
+		d.Notes = append(d.Notes, "the end of "+b.logOf(i)+":\n"+subprocess.Shorten(log))
 	}
 	if note := lastGoodNote(r); note != "" {
 		d.Notes = append(d.Notes, note)

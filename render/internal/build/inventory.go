@@ -91,6 +91,7 @@ func (c recordedCell) builtNames() []string {
 }
 
 // latestNames returns the name of the last successful build, and that of the image that was last asked for.
+// The clones of such an image are included.
 func (c recordedCell) latestNames() []string {
 	if c.hasOldRecord() {
 		return c.names
@@ -106,7 +107,11 @@ func (c recordedCell) latestNames() []string {
 			latest, latestTime = name, info.ModTime()
 		}
 	}
-	return []string{latest, strings.TrimSuffix(readText(filepath.Join(c.dir, layout.RequestRecord)), "\n")}
+	requested := strings.TrimSuffix(readText(filepath.Join(c.dir, layout.RequestRecord)), "\n")
+	return slices.DeleteFunc(slices.Clone(c.names), func(name string) bool {
+		name = layout.WithoutCloneMark(name)
+		return name != layout.WithoutCloneMark(latest) && name != layout.WithoutCloneMark(requested)
+	})
 }
 
 // workspaceOf returns the absolute path of the workspace that has last used the image called name. The

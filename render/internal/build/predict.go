@@ -12,8 +12,11 @@ import (
 	"tailor/render/internal/commands"
 )
 
-// forcedReason is the reason of each build with [Options.Force].
-const forcedReason = "it was forced"
+// The reasons of the builds that run whatever their records say.
+const (
+	forcedReason = "it was forced"
+	cloneReason  = "clones are always built"
+)
 
 // predict asks the script about each image, and sets its state to Current, Restorable or Outdated, the last with a
 // reason. A dry run ends with these states, and a real run starts from them.
@@ -27,10 +30,15 @@ func (b *builder) predict(ctx context.Context) {
 	calls := b.list.Calls
 	statuses := make([]string, len(calls))
 	_ = work.Each(ctx, "checking images", len(calls), runtime.GOMAXPROCS(0), func(_, i int) { // Run checks ctx.Err
-		statuses[i] = b.status(ctx, calls[i], how)
+		if commands.CloneOf(calls[i]) == "" {
+			statuses[i] = b.status(ctx, calls[i], how)
+		}
 	})
 	for i, c := range calls { // parents come first
-		if b.parentIn(c, Restorable) != "" {
+		if commands.CloneOf(c) != "" {
+			continue
+		}
+		if b.parentIn(commands.MadeFrom(c), Restorable) != "" {
 			statuses[i] = b.status(ctx, c, how)
 		}
 		b.setPrediction(i, statuses[i])
@@ -70,7 +78,7 @@ func (b *builder) askScript(ctx context.Context, c commands.Call, how commands.I
 func (b *builder) setPrediction(i int, status string) {
 	c, r := b.list.Calls[i], &b.results[i]
 	isUsable := status == commands.StatusCurrent || status == commands.StatusRestore
-	switch parent := b.parentIn(c, Outdated); {
+	switch parent := b.parentIn(commands.MadeFrom(c), Outdated); {
 	case isUsable && parent != "":
 		r.Reason = parentReason(parent)
 	case status == commands.StatusRestore:
@@ -83,9 +91,10 @@ func (b *builder) setPrediction(i int, status string) {
 	}
 }
 
-// parentIn returns the slug of a parent of c that is in one of states, or "". It ignores parents that have no call.
-func (b *builder) parentIn(c commands.Call, states ...State) string {
-	for _, slug := range c.Parents {
+// parentIn returns one of the slugs of parents that has a call in one of states, or "". Of a cell with clones, only the
+// first call matters. That is the one whose image other cells use, if there is such a call.
+func (b *builder) parentIn(parents []string, states ...State) string {
+	for _, slug := range parents {
 		if i, ok := b.indexBySlug[slug]; ok && slices.Contains(states, b.results[i].State) {
 			return slug
 		}

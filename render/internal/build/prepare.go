@@ -31,6 +31,7 @@ func (b *builder) prepare(ctx context.Context) bool {
 	if b.countInState(Outdated) > 0 && b.checkProgram(ctx) && commands.Engine(b.list) != "" && !b.DryRun {
 		b.checkEngine(ctx)
 	}
+	b.checkZstd()
 	if b.DryRun {
 		return true
 	}
@@ -64,6 +65,25 @@ func (b *builder) checkProgram(ctx context.Context) bool {
 	return false
 }
 
+// checkZstd reports that zstd is missing, if an outdated image needs it. In a dry run, that is a warning.
+func (b *builder) checkZstd() {
+	for i, c := range b.list.Calls {
+		if b.results[i].State != Outdated || !commands.NeedsZstd(c) {
+			continue
+		}
+		if _, err := exec.LookPath("zstd"); err == nil || errors.Is(err, exec.ErrDot) {
+			return
+		}
+		cell, output := commands.CellOf(c)
+		d := diag.New(render.CodeNoProgram, cell.Options(output).Get("compression").Span, "cannot find the program `zstd`",
+			"install the package `zstd`, or remove `compression`")
+		if b.DryRun {
+			d.Severity = diag.Warning
+		}
+		b.report.AddIn(c.Slug, d)
+	}
+}
+
 func (b *builder) missingProgramError(message string) diag.Diagnostic {
 	d := diag.New(render.CodeNoProgram, b.Program.Span, message,
 		"install Image Customizer and name it with `--ic`, or write `--ic docker` to use its container")
@@ -84,7 +104,7 @@ func (b *builder) missingProgramError(message string) diag.Diagnostic {
 // directory gets a .gitignore that ignores everything.
 func (b *builder) makeDirectories() bool {
 	_, statErr := os.Lstat(b.Images)
-	for _, dir := range []string{b.Images, filepath.Dir(b.logFile("any")), filepath.Join(b.Images, layout.BuildRecords)} {
+	for _, dir := range []string{b.Images, filepath.Dir(b.logOf(0)), filepath.Join(b.Images, layout.BuildRecords)} {
 		flag := "--images-dir"
 		if dir == filepath.Clean(b.Logs) && dir != b.Images {
 			flag = "--log-dir"
@@ -109,7 +129,7 @@ func (b *builder) checkWritable() bool {
 		if b.results[i].State == Current {
 			continue
 		}
-		log := b.logFile(c.Slug)
+		log := b.logOf(i)
 		cell := filepath.Dir(commands.RecordOf(b.list, c))
 		for _, name := range []string{log, filepath.Dir(log), records, filepath.Dir(cell), cell} {
 			if err := unix.Access(name, unix.W_OK); err != nil && !errors.Is(err, fs.ErrNotExist) {

@@ -14,7 +14,7 @@ import (
 	"tailor/render"
 )
 
-const baseHelp = "write `base:` with one of `path: FILE`, `ref: NAME`, `cell: SLUG`, " +
+const baseHelp = "write `base:` with one of `path: FILE`, `ref: NAME`, `image: NAME`, " +
 	"`oci: { uri: REGISTRY/NAME:TAG }` and `azureLinux: { variant: minimal-os, version: \"3.0\" }`; " +
 	"the last two also need `previewFeatures: [input-image-oci]` in `config`"
 
@@ -22,7 +22,7 @@ const baseHelp = "write `base:` with one of `path: FILE`, `ref: NAME`, `cell: SL
 // `input.image` in the config.
 func (c *callBuilder) addBaseFlags() {
 	n := cmp.Or(getNonNull(c.Base, "path"), getNonNull(c.Base, "ref"), getNonNull(c.Base, "oci"),
-		getNonNull(c.Base, "azureLinux"), getNonNull(c.Base, "cell"))
+		getNonNull(c.Base, "azureLinux"), getNonNull(c.Base, "image"), getNonNull(c.Base, "cell"))
 	base, file := c.Cell.ResolvedBase(), c.findExtraFlag(ic.FlagImageFile)
 	switch {
 	case !c.op.Accepts(ic.FlagImageFile):
@@ -42,6 +42,7 @@ func (c *callBuilder) addBaseFlags() {
 		c.addBaseFile(base.Path, n)
 	case base.Image != "":
 		c.addRegistryBase(base.Image, n)
+	case n != nil && n == c.Base.Get("image"): // the bundle has reported why it has no cell
 	case n != nil && base.Cell == "":
 		c.reportMissing(ic.CodeNoBase, labelOf(n), "the base is incomplete", baseHelp)
 	default:

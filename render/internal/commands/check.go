@@ -102,8 +102,11 @@ func (c *callBuilder) checkFlags() {
 	}
 	for _, f := range c.extraFlags {
 		if c.op.Rejects(f.name) {
-			c.reportUnbuildable(ic.CodeArgument, f.at, "`operation: "+c.op.Name+"` does not accept `"+f.name+"`",
-				"remove it, since no image in the workspace accepts it")
+			help := "remove it"
+			if f.at.Span.IsCommandLine() {
+				help += ", since no image in the workspace accepts it"
+			}
+			c.reportUnbuildable(ic.CodeArgument, f.at, "`operation: "+c.op.Name+"` does not accept `"+f.name+"`", help)
 		} else if !slices.Contains(c.op.Required, f.name) {
 			c.checkFlagPreview(f.name, c.operationLabel())
 		}

@@ -25,8 +25,8 @@ func (l *List) chownCommand(c Call) (command string, owned []string) {
 	if !startsWithSudo(l.options.Program) {
 		return "", nil
 	}
-	if c.isDir {
-		owned = append(owned, c.Output)
+	if c.isDir || NeedsZstd(c) {
+		owned = append(owned, c.outputArg())
 	}
 	if c.cache == argPath(l.options.Images, layout.BaseCache) {
 		owned = append(owned, c.cache)

@@ -55,7 +55,7 @@ func (c *callBuilder) findMounts() *mounts {
 // should own afterwards.
 func (c *callBuilder) addContainerOutputs() {
 	box := &c.call.container
-	box.owned = []string{c.call.Output}
+	box.owned = []string{c.call.outputArg()}
 	for _, dir := range c.call.sideDirs {
 		box.outputDirs = append(box.outputDirs, dir)
 		if !c.hasOtherFilesOfRoot(dir) {

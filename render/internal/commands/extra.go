@@ -78,6 +78,24 @@ func parseExtraFlags(args []render.Arg) []extraFlag {
 	return flags
 }
 
+// cellFlags returns the flags that the cell gets apart from those after `--`: its build directory below
+// BuildDirBase, and its `extraParams`.
+func (c *callBuilder) cellFlags() (flags []extraFlag) {
+	if c.BuildDirBase != "" {
+		dir := argPath(c.BuildDirBase, c.Output.Slug)
+		flags = append(flags, extraFlag{name: ic.FlagBuildDir, value: dir, words: []string{ic.FlagBuildDir, dir}})
+	}
+	for _, item := range c.ExtraParams.List() {
+		word := item.Get("param").Value
+		if value := getNonNull(item, "value"); value != nil {
+			word += "=" + value.Value
+		}
+		name, value, _ := strings.Cut(word, "=")
+		flags = append(flags, extraFlag{name, value, []string{word}, labelOf(item.Get("param"))})
+	}
+	return flags
+}
+
 // expandExtraArgs returns the arguments after `--` with the `${name}`s of the cell expanded. Unknown names are left as
 // they are, because they may be meant for Image Customizer or a wrapper.
 func (c *callBuilder) expandExtraArgs() []render.Arg {
@@ -138,6 +156,9 @@ func (p *Planner) checkReservedFlags() []diag.Diagnostic {
 		ic.FlagConfig: "use `--output-dir` to say where the configs are",
 		ic.FlagFormat: "set the format in `outputs`",
 		ic.FlagOutput: images, ic.FlagOutputAlias: images,
+	}
+	if p.BuildDirBase != "" {
+		helps[ic.FlagBuildDir] = "remove it, or remove `--build-dir-base`"
 	}
 	var out []diag.Diagnostic
 	for _, f := range p.extra {

@@ -36,9 +36,9 @@ func (c *callBuilder) warnIgnored(at diag.Label, message, help string) {
 func (c *callBuilder) checkOutputOptions() {
 	options := c.Cell.Options(c.Output)
 	for _, key := range options.Keys() {
-		if n := getNonNull(options, key); n != nil && key != "format" && key != compressionKey {
+		if n := getNonNull(options, key); n != nil && key != "format" && key != compressionKey && key != zstdKey {
 			c.warnIgnored(labelOf(n), "the output option `"+key+"` is unsupported and ignored",
-				diag.Suggest(key, []string{compressionKey}, "remove it, or do that in a separate step"))
+				diag.Suggest(key, []string{compressionKey, zstdKey}, "remove it, or do that in a separate step"))
 		}
 	}
 }

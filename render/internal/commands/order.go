@@ -13,17 +13,21 @@ import (
 // checkParents warns of each parent of c that has the wrong format or architecture for a base image, or that is not
 // selected, so that no call builds it.
 func (p *Planner) checkParents(c *bundle.Config, report *diag.Report) {
-	for _, parent := range c.Parents {
+	for _, parent := range c.MadeFrom() {
 		slug, format := parent.Output.Slug, parent.Output.Format
+		report.AddIn(c.Output.Slug, p.checkCompressedParent(parent)...)
 		if parent.IsBase && !slices.Contains(ic.InputFormats, format) {
 			report.AddIn(c.Output.Slug,
 				newWarning(ic.CodeFormat, parent.At, "an image in the format `"+format+"` cannot be a base",
-					"give `"+parent.Cell.Image.Name+"` an output in "+diag.Either(ic.InputFormats)+", and name that slug"))
+					"give `"+parent.Cell.Image.Name+"` an output in "+diag.Either(ic.InputFormats)+", and build on that one"))
 		}
 		if parent.Cell.Arch != c.Cell.Arch && parent.IsBase {
+			help := "write `base: { cell: " + slug + " }`"
+			if c.Base.Get("image") != nil {
+				help = "remove `arch` from `cell`, and give `" + c.Cell.Image.Name + "` the axis `arch: [" + parent.Cell.Arch + "]`"
+			}
 			report.AddIn(c.Output.Slug, newWarning(ic.CodeArgument, parent.At,
-				"the base is for `"+parent.Cell.Arch+"`, but the cell is for `"+c.Cell.Arch+
-					"`", "write `base: { cell: "+slug+" }`"))
+				"the base is for `"+parent.Cell.Arch+"`, but the cell is for `"+c.Cell.Arch+"`", help))
 		}
 		isReplaced := parent.IsBase && slices.ContainsFunc(p.extra, extraFlag.setsBaseImage)
 		if !p.checkOnly && !p.selected[slug] && !isReplaced {
@@ -32,6 +36,11 @@ func (p *Planner) checkParents(c *bundle.Config, report *diag.Report) {
 				"select it too, both when you render and when you build"))
 		}
 	}
+}
+
+// MadeFrom returns the Parents of c without those that it only waits for.
+func MadeFrom(c Call) []string {
+	return slices.DeleteFunc(slices.Clone(c.Parents), func(slug string) bool { return slices.Contains(c.orderOnly, slug) })
 }
 
 // sortParentsFirst sorts drafts topologically, so that an image comes before those that are built from it, and reports

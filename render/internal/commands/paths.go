@@ -51,6 +51,17 @@ func (p *Planner) relToWorkDir(name string) string {
 	return argPath(cmp.Or(rel, name))
 }
 
+// fromBundleRoot is relToWorkDir for a path in the bundle.
+func (p *Planner) fromBundleRoot(name string) string {
+	return p.relToWorkDir(relpath.Resolve(p.w.Settings.BundleRoot, name))
+}
+
+// inBundle converts name from relative to the workspace root to relative to the root of the bundle.
+func (p *Planner) inBundle(name string) string {
+	rel, _ := filepath.Rel(filepath.Join(p.root, p.w.Settings.BundleRoot), filepath.Join(p.root, name)) // both are absolute
+	return rel
+}
+
 // realPath returns the absolute path of name, which starts at the current directory, with symlinks resolved.
 func (p *Planner) realPath(name string) string {
 	return render.WithoutLinks(relpath.Resolve(p.workDir, name))

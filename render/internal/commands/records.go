@@ -45,7 +45,7 @@ func PartsOf(c Call) DigestParts {
 			parts.Files[a.Path] += " executable"
 		}
 	}
-	for _, parent := range c.config.Parents {
+	for _, parent := range c.config.MadeFrom() {
 		parts.Parents[parent.Output.Slug] = parent.Digest
 	}
 	return parts

@@ -5,6 +5,7 @@ import (
 	"io"
 	"slices"
 
+	"tailor/internal/ic"
 	"tailor/internal/layout"
 	"tailor/internal/shell"
 )
@@ -22,6 +23,9 @@ func (l *List) printShell(w io.Writer) {
 				fmt.Fprintln(w, scriptFunction(step[0]))
 			}
 		}
+	}
+	if l.needsZstd() {
+		fmt.Fprintf(w, "%s\ncheck_zstd || exit\n", scriptFunction("check_zstd"))
 	}
 	if l.program.engine != "" {
 		fmt.Fprintln(w, resolveWorkDir)
@@ -45,6 +49,14 @@ func (l *List) printShell(w io.Writer) {
 				`[ "$t_status" = 0 ] || exit "$t_status"`
 		}
 		fmt.Fprintln(w, call)
+		if NeedsZstd(c) { // the image appears only when it is complete
+			compressed := shell.Quote(c.uncompressed + ic.ZstdExtension)
+			fmt.Fprintln(w, "zstd -q -T0", shell.Quote(c.uncompressed), "-o", compressed, "</dev/null")
+			fmt.Fprintln(w, "mv -f", compressed, shell.Quote(c.Output))
+		}
+		if c.tempDir != "" {
+			fmt.Fprintln(w, "remove_temp", shell.Quote(c.tempDir))
+		}
 	}
 }
 
@@ -72,6 +84,13 @@ func (l *List) setupSteps(c Call) (steps [][]string) {
 			step = append(step, g.glob)
 		}
 		steps = append(steps, step)
+	}
+	if c.tempDir != "" {
+		step := []string{"stage_files", c.tempDir}
+		for _, f := range c.staged {
+			step = append(step, string(f.how), f.from, f.to)
+		}
+		steps = append(steps, []string{"remove_temp", c.tempDir}, step)
 	}
 	return steps
 }

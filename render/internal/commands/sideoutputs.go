@@ -45,8 +45,7 @@ func (c *callBuilder) addSideDirs() {
 	for _, s := range c.sideOutputs {
 		dir := s.dir
 		if !s.isFlag && !filepath.IsAbs(dir) {
-			inBundle, _ := filepath.Rel(filepath.Join(c.root, c.w.Settings.BundleRoot), filepath.Join(c.root, dir))
-			dir = filepath.Join(c.options.Configs, inBundle)
+			dir = filepath.Join(c.options.Configs, c.inBundle(dir))
 		}
 		if !strings.ContainsFunc(dir, breaksLine) {
 			c.call.sideDirs = append(c.call.sideDirs, argPath(dir))

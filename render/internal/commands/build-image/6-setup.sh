@@ -47,6 +47,37 @@ check_mounts() (
   done
 )
 
+# check_zstd fails if that program is missing.
+check_zstd() (
+  command -v zstd >/dev/null && exit
+  echo "cannot find the program zstd, which an output with compression needs" >&2
+  exit 1
+)
+
+# remove_temp DIR deletes the temporary files of a build, which may be read-only.
+remove_temp() (
+  rm -rf "$1" 2>/dev/null || { chmod -R u+w "$1" && rm -rf "$1"; }
+)
+
+# stage_files DIR [HOW FROM TO]... fills the temporary directory of a build. HOW is "rendered" to copy
+# from among the configs, "source" to copy and follow links, or "link" for a side output.
+stage_files() (
+  mkdir -p "$1" || exit
+  shift
+  while [ $# != 0 ]; do
+    mkdir -p "${3%/*}" || exit
+    case $1 in source) flags=-fpRL ;; *) flags=-fpRP ;; esac
+    if [ "$1" = link ]; then
+      (cd -P "${3%/*}" && mkdir -p -- "$2") && ln -s -- "$2" "$3"
+    elif [ -d "$2" ]; then
+      mkdir -p "$3" && cp $flags "$2/." "$3"
+    elif [ -e "$2" ]; then
+      cp $flags "$2" "$3"
+    fi || exit
+    shift 3
+  done
+)
+
 # copy_files IMAGES CONFIGS HOW FROM TO [GLOB] copies files that were made after tailor render to
 # where the config reads them. HOW is "overwrite", or "keep-newer" to keep what the user put there.
 copy_files() (

@@ -148,6 +148,7 @@ give_to_user() {
 fail() {
   trap "" HUP INT TERM
   give_to_user
+  [ -z "$temp" ] || remove_temp "$temp"
   remove "$image" && rm -f "$leftover_mark"
   [ -n "$log" ] || [ ! -e "$previous" ] || printf "%s\n" "$slug: the last good image is $previous" >&2
   exit "$1"
@@ -164,6 +165,7 @@ exit_unless_outdated
 [ -z "$arch" ] || check_arch "$slug" "$arch" "$runner" || exit
 check_digest "$slug" "$digest" "$configs" "$versioned" || exit
 check_mounts "$slug" $mounted || exit
+[ -z "$plain" ] || check_zstd || exit
 [ -z "$made" ] || mkdir -p $made || exit
 [ -z "$log" ] || { : >"$log"; echo "building $slug"; }
 say "building $slug: $reason" "building $reason"
@@ -177,11 +179,18 @@ trap "fail 130" HUP INT TERM
 [ -s "$record" ] || printf "%s\n" "$workspace" >"$cell/${image##*/}.workspace"
 stamps=$(current_stamps)
 described=$(describe_inputs)
+[ -z "$temp" ] || { remove_temp "$temp" && stage_files "$temp" $staged; } || fail 1
 as_user "export TAILOR_IN_BUILD=1; { $program \"\$@\"$IFS} 4<&- 5<&- 6<&- 7>&- 8>&- 9>&-" "$@" </dev/null 3>&- ||
   fail $?
+if [ -n "$plain" ] && [ -e "$plain" ]; then
+  give_to_user
+  zstd -q -T0 "$plain" -o "$plain.zst" </dev/null 3>&- || fail $?
+  mv "$plain.zst" "$image" || fail 1
+fi
 trap "" HUP INT TERM # the rest takes seconds, and the image has taken minutes
 check_digest "$slug" "$digest" "$configs" "$versioned" || fail 1 # another render may have come between
-give_to_user
+[ -n "$plain" ] || give_to_user
+[ -z "$temp" ] || remove_temp "$temp"
 [ -z "$cache" ] || touch "$mark"
 [ -e "$image" ] || { rm -f "$leftover_mark"; exit 0; }
 

@@ -30,7 +30,7 @@ func Rename(ctx context.Context, set *changeset.Set, image string, old matrix.Pa
 	n := &renaming{run: r, images: []string{image}, old: old, name: name, printed: map[string]bool{"": true}}
 	goals := map[string]prove.Goal{}
 	if old.Value == "" {
-		err = r.editor(image).RenameAxis(old.Axis, name)
+		err = n.renameAxis(ctx)
 	} else {
 		err = n.renameValue(ctx, goals)
 	}
@@ -56,6 +56,20 @@ type renaming struct {
 	printed map[string]bool // the paths whose change was printed
 }
 
+// renameAxis renames the axis, also in the images that are paired by it.
+func (n *renaming) renameAxis(ctx context.Context) error {
+	cells, err := prove.Cells(ctx, n.set)
+	if err != nil {
+		return err
+	}
+	n.addChildren(cells)
+	err = n.renamePins(cells)
+	for i := 0; i < len(n.images) && err == nil; i++ {
+		err = n.editor(n.images[i]).RenameAxis(n.old.Axis, n.name)
+	}
+	return err
+}
+
 // renameValue renames the value, also in the slugs by which other cells refer to their parents. It adds a goal to goals
 // for each renamed cell and each such child.
 func (n *renaming) renameValue(ctx context.Context, goals map[string]prove.Goal) error {
@@ -63,15 +77,9 @@ func (n *renaming) renameValue(ctx context.Context, goals map[string]prove.Goal)
 	if err != nil {
 		return err
 	}
-	for again := true; again; {
-		again = false
-		for _, c := range cells {
-			if n.slugAfterRename(c.Rendering) == c.Output.Slug && slices.Contains(c.Cell.Values, n.old) &&
-				slices.ContainsFunc(c.Parents, n.isNamedByAxis) {
-				n.images, again = append(n.images, c.Cell.Image.Name), true
-				fmt.Fprintf(&n.out, "%s refers to its parent as `%s`, and is updated too\n", c.Cell.Image.Name, n.old.Axis)
-			}
-		}
+	n.addChildren(cells)
+	if err := n.renamePins(cells); err != nil {
+		return err
 	}
 	if err := n.renameInSources(cells, goals); err != nil {
 		return err
@@ -91,7 +99,7 @@ func (n *renaming) renameInSources(cells []bundle.Config, goals map[string]prove
 	references := map[source.Span]*render.Image{}
 	for _, c := range cells {
 		changes := n.slugAfterRename(c.Rendering) != c.Output.Slug
-		for _, parent := range c.Parents {
+		for _, parent := range c.MadeFrom() {
 			if n.slugAfterRename(parent.Rendering) != parent.Output.Slug {
 				references[parent.At.Span], changes = parent.Cell.Image, true
 			}

@@ -166,8 +166,8 @@ func (r *run) noteBase(c *record, like render.Rendering) {
 	}
 }
 
-// noteBuildChanges prints a line for each renamed config whose `base`, `rpmSources` or `extraDependencies` differs from
-// what it had under its old name.
+// noteBuildChanges prints a line for each renamed config whose build settings, such as `base`, differ from what it had
+// under its old name.
 func (r *run) noteBuildChanges() {
 	for _, slug := range slices.Sorted(maps.Keys(r.bySlug)) {
 		c, now := r.bySlug[slug], r.now.bySlug[slug]
@@ -182,5 +182,6 @@ func (r *run) noteBuildChanges() {
 		tell("base", c.renamedFrom.Base, now.Base)
 		tell("rpmSources", c.renamedFrom.RPMSources, now.RPMSources)
 		tell("extraDependencies", c.renamedFrom.ExtraDependencies, now.ExtraDependencies)
+		tell("extraParams", c.renamedFrom.ExtraParams, now.ExtraParams)
 	}
 }

@@ -15,7 +15,7 @@ import (
 // mergedCell is the result of merging the layers of a cell from the trees of a draft.
 type mergedCell struct {
 	config, raw *yamltree.Node    // with names filled in, and before that
-	setup       [6]*yamltree.Node // the names of the config and the image, and the other sections: no edit may change them
+	setup       [7]*yamltree.Node // the names of the config and the image, and the other sections: no edit may change them
 	names       *directives.Names
 	included    map[source.Span]string // the included files, by the span of the path that names each
 	faults      int
@@ -58,7 +58,7 @@ func (d *Draft) evaluate(c *Cell, subset []*Layer, trees Trees) *mergedCell {
 	v.config, v.names = r.Config, r.Names()
 	v.setup = [...]*yamltree.Node{
 		yamledit.String(r.Output.File), yamledit.String(r.Output.ImageName),
-		r.Base, r.Cell.Options(r.Output), r.RPMSources, r.ExtraDependencies,
+		r.Base, r.Cell.Options(r.Output), r.RPMSources, r.ExtraDependencies, r.ExtraParams,
 	}
 	return v
 }

@@ -71,10 +71,18 @@ func (g Goal) isMet(was, now *bundle.Config) bool {
 		g.Renames("file", was.Output.File, now.Output.File)) &&
 		g.keepsImageName(was.Output, now.Output) &&
 		(g.Config != nil || g.isUnchanged("", was.Config, now.Config)) &&
-		g.isUnchanged("base", was.Base, now.Base) &&
+		g.keepsBase(was, now) &&
 		(g.NewFormat || g.isUnchanged("outputs", was.Options(), now.Options())) &&
 		g.isUnchanged("rpmSources", was.RPMSources, now.RPMSources) &&
+		yamltree.Equal(was.ExtraParams, now.ExtraParams) &&
 		g.isUnchanged("extraDependencies", was.ExtraDependencies, now.ExtraDependencies)
+}
+
+// keepsBase reports whether `base` is what it was. The keys of its `cell` may differ if it finds the same parent.
+func (g Goal) keepsBase(was, now *bundle.Config) bool {
+	parent := was.Cell.ResolvedBase().Cell
+	return g.isUnchanged("base", was.Base, now.Base) ||
+		parent != "" && parent == now.Cell.ResolvedBase().Cell && was.Base.Get("image") != nil
 }
 
 // keepsImageName reports whether the built image has the name that it had, but for renamed texts. A name may follow the

@@ -127,7 +127,7 @@ func baseConfig(c *bundle.Config, name string) *yamltree.Node {
 // checkParents checks that a cell keeps its parents, unless its config was edited. It also records the parents whose
 // digest changes.
 func (p *proof) checkParents(goal Goal, was, now *bundle.Config) {
-	for _, old := range was.Parents {
+	for _, old := range was.MadeFrom() {
 		slug := old.Output.Slug
 		i := slices.IndexFunc(now.Parents, func(c bundle.Parent) bool {
 			return cmp.Or(p.Goals[c.Output.Slug].Was, c.Output.Slug) == slug
@@ -142,10 +142,18 @@ func (p *proof) checkParents(goal Goal, was, now *bundle.Config) {
 		default:
 			p.refuse(diag.New(CodeUnproved, old.At.Span,
 				"`"+was.Output.Slug+"` would no longer be built from `"+slug+"`",
-				"first remove that cell or give it another base; for a rename, first replace `${...}` in its `base` with the "+
-					"literal value"))
+				lostParentHelp(was, old)))
 		}
 	}
+}
+
+// lostParentHelp says what to do before an edit that would take parent away from c.
+func lostParentHelp(c *bundle.Config, parent bundle.Parent) string {
+	const first = "first remove that cell or give it another base; for a rename, "
+	if c.Base.Get("image") != nil {
+		return first + "name the image `" + parent.Cell.Image.Name + "`, and tailor updates the images that are built from it"
+	}
+	return first + "first replace `${...}` in its `base` with the literal value"
 }
 
 // expectsInputChange reports whether g explains the change c: an edited config stops referring to the input, or a
