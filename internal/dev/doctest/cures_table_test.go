@@ -68,6 +68,10 @@ var cures = map[string][]cure{
 			quote(1).in("config: { os: { kernelCommandLine: { extraCommandLine: { %s: [debug, quiet] } } } }")),
 		appendTo("tailor.yaml", quote(2)),
 	},
+	"T0351": {
+		steps(replace("price: 12", quote(1).in("price: 12, %s")), replace("$${price}", quote(2))),
+		steps(replace("price: 12", quote(1).in("price: 12, %s")), replace("$${price}", quote(3))),
+	},
 
 	// Merging.
 	"T0401": {replace("hostname: gateway-pro", quote(1))},
@@ -218,7 +222,7 @@ var cures = map[string][]cure{
 	"T0855": {appendTo("image.yaml", quote(1))},
 	"T0856": {appendTo("image.yaml", quote(1).in("  %s"))},
 	"T0857": {steps(omit(quote(1).in("%s 'my images'")), before(own("cd 'my images'")))},
-	"T0861": {instead(quote(1))},
+	"T0861": {replace("image: core", quote(2).in("image: core, %s"))},
 	"T0863": {replace("output: { artifacts: { path: sign } }", setting(quote(1), quote(2)))},
 	"T0864": {execute(quote(1)), execute(quote(2))},
 	"T0865": {replace("core.vhdx", quote(1).in(`"core-%s.vhdx"`))},

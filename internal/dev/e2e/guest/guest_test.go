@@ -76,6 +76,17 @@ func TestContainer(t *testing.T) {
 	}
 }
 
+// TestOriginal has testdata/original.sh build a workspace of the original tailor.
+func TestOriginal(t *testing.T) {
+	seen := boot(t, findGuest(t), job(t, "original.sh", "bin/imagecustomizer", "original"))
+	if diff := cmp.Diff(map[string]string{"kiosk": "kiosk north hello floor=large"}, built(t, seen+"/first")); diff != "" {
+		t.Errorf("the image (-want +got):\n%s", diff)
+	}
+	if second := read(t, seen+"/second"); !regexp.MustCompile(`^(current .*\n){3}$`).Match(second) {
+		t.Errorf("a second build prints:\n%s", second)
+	}
+}
+
 // findGuest returns the directory of the guest, or skips the test.
 func findGuest(t *testing.T) string {
 	t.Helper()
