@@ -41,7 +41,7 @@ func (c *Cell) checkExtraParams() {
 		case strings.ContainsFunc(scalarText(param)+scalarText(value), unicode.IsControl):
 			c.fail(CodeBadValue, item, "a flag cannot have a line break or another control character",
 				"write it on one line, without `|` or `>`")
-		case strings.Contains(scalarText(param), " "):
+		case strings.Contains(scalarText(param), " ") || scalarText(param) == "--":
 			c.fail(CodeBadValue, param, "`param` must be a single flag", help)
 		case param != nil:
 			c.checkReservedParam(param)

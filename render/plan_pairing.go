@@ -69,7 +69,7 @@ func (p *producer) add(c *Cell) {
 	}
 	for i, axis := range p.axes {
 		if value := c.valueOf(axis.Name); !slices.Contains(axis.Values, value) {
-			p.axes[i].Values = append(axis.Values, value)
+			p.axes[i].Values = append(p.axes[i].Values, value)
 		}
 	}
 }

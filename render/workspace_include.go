@@ -26,12 +26,9 @@ func (i *Image) loadInclude(directive string, n *yamltree.Node) (id string, root
 			"put the file into the workspace, and write its path relative to the directory of the image")
 	case strings.Contains(n.Value, `\`):
 		f.fail(CodeIncludeEscape, n, "`"+n.Value+"` has a backslash", "separate directories with `/`")
-	case Escapes(doc.err) && !filepath.IsLocal(name):
-		f.fail(CodeIncludeEscape, n, "`"+n.Value+"` is outside the workspace", "move the file into the workspace")
 	case Escapes(doc.err):
-		f.fail(CodeIncludeEscape, n, "`"+n.Value+"` is outside the workspace",
-			"move the file into the workspace, because tailor does not follow links that leave it")
-	case errors.Is(doc.err, fs.ErrNotExist) && (strings.Contains(n.Value, "#/") || strings.HasSuffix(n.Value, "#")):
+		f.fail(CodeIncludeEscape, n, "`"+n.Value+"` is outside the workspace", escapingIncludeHelp(name))
+	case errors.Is(doc.err, fs.ErrNotExist) && strings.Contains(n.Value+"/", "#/"):
 		f.fail(CodeIncludeTarget, n, "tailor includes only whole files, so the path cannot have a `#`",
 			"move the value into a file of its own and include that, or make it a param; only an unreleased branch of the "+
 				"original tailor can include one value of a file")
@@ -57,6 +54,14 @@ func (i *Image) loadInclude(directive string, n *yamltree.Node) (id string, root
 		}
 	}
 	return id, root, f.diags
+}
+
+// escapingIncludeHelp returns the help for an included file that is outside the workspace. name starts at the root.
+func escapingIncludeHelp(name string) string {
+	if filepath.IsLocal(name) {
+		return "move the file into the workspace, because tailor does not follow links that leave it"
+	}
+	return "move the file into the workspace"
 }
 
 // looksLikePlainText reports whether the file is probably plain text and not YAML. That is so if it fails to parse and

@@ -86,30 +86,79 @@ func (s *search) needsStaging(name string) bool {
 
 // noteOutside records that name is skipped because it is outside the workspace. shown is the path to use in messages.
 func (s *search) noteOutside(name, shown string) {
-	p := problem{
-		code: render.CodeAssetOutside, shown: shown, reason: "it is outside the workspace",
-		help: "move it into the workspace, or set `render.bundleRoot` in tailor.yaml to a directory that contains both",
+	s.noteNotCopied(name, shown, "it is outside the workspace",
+		"move it into the workspace, or set `render.bundleRoot` in tailor.yaml to a directory that contains both")
+}
+
+// noteNotCopied records that the root of the bundle does not give access to name, and whether a build can stage it.
+func (s *search) noteNotCopied(name, shown, why, help string) {
+	p := problem{code: render.CodeAssetOutside, shown: shown, reason: why, help: help}
+	if !s.o.ForBuild || !s.kind.isDeclared() || !s.needsStaging(name) {
+		s.problems = append(s.problems, p)
+		return
 	}
-	if s.o.ForBuild && s.kind.isDeclared() && s.needsStaging(name) {
+	file := view.WithoutLinks(s.w.View(), filepath.Join(s.b.Dir, name))
+	p.staging = unstageable
+	switch limit := s.w.Beyond(file); {
+	case limit != "":
+		p.reason, p.help = "it is outside "+limit, "move it inside, or write its absolute path"
+	case relpath.IsWithin(s.b.Dir, file) || render.InGit(name):
+		p.reason = "it contains the workspace, or belongs to git"
+		p.help = "move the files that the image needs into a separate directory, and use that one"
+	case !s.isInspector:
 		p.staging = stagedUnread
-		file := view.WithoutLinks(s.w.View(), filepath.Join(s.b.Dir, name))
-		switch limit := s.w.Beyond(file); {
-		case limit != "":
-			p.staging, p.reason = unstageable, "it is outside "+limit
-			p.help = "move it inside, or write its absolute path"
-		case relpath.IsWithin(s.b.Dir, file) || render.InGit(name):
-			p.staging, p.reason = unstageable, "it contains the workspace, or belongs to git"
-			p.help = "move the files that the image needs into a separate directory, and use that one"
-		}
+		s.problems = append(s.problems, s.inspect(file, shown)...)
 	}
 	s.problems = append(s.problems, p)
+}
+
+// noteUnreadableAbove records a file above the root that the user cannot read. That stops a build which would have to
+// copy it, but no render.
+func (s *search) noteUnreadableAbove(shown string) {
+	s.noteSkipped(render.CodeAssetOutside, shown, "it cannot be read", "make it readable, or write its absolute path")
+	if s.o.ForBuild && s.kind.isCopied() {
+		s.problems[len(s.problems)-1].staging = unstageable
+	}
+}
+
+// inspect returns the problems that a search finds at file, an absolute path inside the boundary of the workspace.
+// That search has a bundle of its own, so it adds nothing to a digest.
+func (s *search) inspect(file, shown string) []problem {
+	top, _ := s.w.Boundary()
+	root, err := openWideRoot(s.w.View(), s.b.Dir, top)
+	if err != nil {
+		return nil // the build reports what it cannot copy
+	}
+	defer root.Close()
+	inspector := emptyFinder(s.w, &Bundle{Dir: s.b.Dir, FS: root, Sources: FileSet{}, root: root}, s.prefix, s.o)
+	inspector.outputs, inspector.isInspector = s.outputs, true
+	name, _ := filepath.Rel(s.b.Dir, file) // both are absolute
+	other := &search{finder: inspector, searchResult: &searchResult{kind: s.kind}, img: s.img, namedAt: s.namedAt}
+	other.visit(name, shown)
+	return refuseSkipped(other.problems)
+}
+
+// refuseSkipped makes the problems of the files that a search has skipped stop the build. A directory is staged as a
+// whole, so the build could not leave those files out.
+func refuseSkipped(problems []problem) []problem {
+	for i, p := range problems {
+		if !p.included && p.staging == notStaged {
+			problems[i].staging = unstageable
+		}
+	}
+	return problems
 }
 
 // noteReadAbove records the files to copy that the search has found above the root. dir is that of the request.
 func (s *search) noteReadAbove(dir string) {
 	for _, name := range s.named {
-		if name = path.Clean(name); !isAbove(name) || !s.needsStaging(name) {
+		isDir := strings.HasSuffix(name, "/")
+		name = path.Clean(name)
+		if !isAbove(name) || !s.needsStaging(name) {
 			continue
+		}
+		if isDir && s.o.ForBuild {
+			s.problems = refuseSkipped(s.problems)
 		}
 		shown, _ := filepath.Rel(dir, name) // name was made from dir
 		s.problems = append(s.problems, problem{

@@ -81,22 +81,28 @@ func (m mention) warning(code diag.Code, message, help string) diag.Diagnostic {
 func (f *finder) diagnose(got *searchResult, m mention) []diag.Diagnostic {
 	var out []diag.Diagnostic
 	for _, p := range got.problems {
-		if found, isDone := f.diagnoseStaged(p, m); isDone {
-			out = append(out, found...)
-			continue
+		found, isDone := f.diagnoseStaged(p, m)
+		if !isDone {
+			found = f.diagnoseProblem(p, got.kind, m)
 		}
-		switch {
-		case f.isExport() || p.code == render.CodeSetID && m.setsMode:
-		case got.kind != inInputImage && f.stopsBuild(p.code): // a base image may be fetched later
-			d := m.warning(p.code, p.message(), p.help)
-			d.Severity = diag.Error
-			out = append(out, d)
-		case p.included && !f.warnsOfBadCopy(p.code):
-		case p.included || f.copiesAssets() && got.kind.isCopied() && p.code != render.CodeUncounted:
-			out = append(out, m.warning(p.code, p.message(), p.help))
-		case got.kind.isDeclared() && !f.buildTracks(p, got.kind):
-			out = append(out, m.warning(render.CodeUncounted, p.notInDigestMessage(), p.help))
-		}
+		out = append(out, found...)
+	}
+	return out
+}
+
+// diagnoseProblem is diagnose for one problem of a request of some kind.
+func (f *finder) diagnoseProblem(p problem, kind requestKind, m mention) (out []diag.Diagnostic) {
+	switch {
+	case f.isExport() || p.code == render.CodeSetID && m.setsMode:
+	case kind != inInputImage && f.stopsBuild(p.code): // a base image may be fetched later
+		d := m.warning(p.code, p.message(), p.help)
+		d.Severity = diag.Error
+		out = append(out, d)
+	case p.included && !f.warnsOfBadCopy(p.code):
+	case p.included || f.copiesAssets() && kind.isCopied() && p.code != render.CodeUncounted:
+		out = append(out, m.warning(p.code, p.message(), p.help))
+	case kind.isDeclared() && !f.buildTracks(p, kind):
+		out = append(out, m.warning(render.CodeUncounted, p.notInDigestMessage(), p.help))
 	}
 	return out
 }

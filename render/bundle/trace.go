@@ -104,22 +104,37 @@ func (t tracer) add(m mention) *searchResult {
 	return got
 }
 
-// addImageRef reports whether m names the image of a cell, and if so adds a reference to the trace. If the config packs
-// that image, its path is also marked as generated.
+// addImageRef reports whether m names the image of a cell, or a file in an image that is a directory. If so, it adds a
+// reference to the trace. If the config packs that image, its path is also marked as generated.
 func (t tracer) addImageRef(m mention) bool {
-	if !m.kind.isDeclared() || m.kind == inRPMSources {
+	mayBeInput := m.kind == inConfig && t.img.hasInputs // in a field that tailor does not know
+	if !m.kind.isDeclared() && !mayBeInput || m.kind == inRPMSources {
 		return false
 	}
-	ref := parentRef{Parent: Parent{At: m.label()}, producers: t.producers.forPath(t.img, t.absPath(t.dir, m.value))}
+	name := relpath.Resolve(t.dir, m.value)
+	ref := parentRef{Parent: Parent{At: m.label()}, producers: t.producers.forPath(t.img, t.absPath(".", name))}
+	if dir := builtDirOf(name); ref.producers == nil && dir != "" {
+		name, ref.producers = dir, t.producers.forPath(t.img, t.absPath(".", dir))
+	}
 	if ref.producers == nil {
 		return false
 	}
 	if m.kind.isCopied() {
-		ref.Packed = relpath.Resolve(t.dir, m.value)
+		ref.Packed = name
 		t.img.generated = append(t.img.generated, layout.EscapeGlob(ref.Packed))
 	}
 	t.imageRefs = append(t.imageRefs, ref)
 	return true
+}
+
+// builtDirOf returns the ancestor of name that is directly in a directory of images and may be an image, or "".
+func builtDirOf(name string) string {
+	for dir := path.Dir(name); dir != path.Dir(dir); dir = path.Dir(dir) {
+		if path.Base(path.Dir(dir)) == layout.DefaultImages {
+			return dir
+		}
+	}
+	return ""
 }
 
 // firstVisit marks r as seen, and reports whether it was new to the trace.

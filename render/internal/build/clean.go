@@ -143,14 +143,19 @@ func (c *cleaner) deleteRest(ctx context.Context, cell *recordedCell, images []*
 	if c.Old && c.Slugs[cell.slug] || cell.isShared {
 		return
 	}
-	logs, log := filepath.Split(logFile(c.Images, c.Logs, cell.slug))
-	for _, name := range namesIn(logs) {
-		if name == log || layout.WithoutCloneMark(name) == log {
-			c.delete(ctx, filepath.Join(logs, name))
-		}
-	}
+	c.deleteLogs(ctx, cell.slug)
 	if c.deleteBuildDirs(ctx, cell.slug) && isEmpty {
 		c.deleteState(ctx, cell.lastRecord, cell.dir)
+	}
+}
+
+// deleteLogs deletes the log of slug and those of its clones.
+func (c *cleaner) deleteLogs(ctx context.Context, slug string) {
+	log := logFile(c.Images, c.Logs, slug)
+	for _, name := range namesIn(filepath.Dir(log)) {
+		if layout.WithoutCloneMark(name) == filepath.Base(log) {
+			c.delete(ctx, filepath.Join(filepath.Dir(log), name))
+		}
 	}
 }
 

@@ -90,7 +90,7 @@ func (b *builder) explainEngine(output string) (cause, help string, notes []stri
 func (b *builder) addContainerCause(d *diag.Diagnostic, exit *exec.ExitError, r Result, log string) {
 	// The exit codes of `docker run` and `podman run` that do not come from the program in the container.
 	const engineFailed, notExecutable = 125, 126
-	image := commands.ContainerOf(b.list.Calls[b.indexBySlug[r.Slug]])
+	image := commands.ContainerOf(b.list.Calls[b.indexesBySlug[r.Slug][0]])
 	cause, help, _ := b.explainEngine(log)
 	switch code := exit.ExitCode(); {
 	case cause != "":

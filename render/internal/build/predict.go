@@ -38,7 +38,7 @@ func (b *builder) predict(ctx context.Context) {
 		if commands.CloneOf(c) != "" {
 			continue
 		}
-		if b.parentIn(commands.MadeFrom(c), Restorable) != "" {
+		if b.parentIn(c, Restorable) != "" {
 			statuses[i] = b.status(ctx, c, how)
 		}
 		b.setPrediction(i, statuses[i])
@@ -78,7 +78,7 @@ func (b *builder) askScript(ctx context.Context, c commands.Call, how commands.I
 func (b *builder) setPrediction(i int, status string) {
 	c, r := b.list.Calls[i], &b.results[i]
 	isUsable := status == commands.StatusCurrent || status == commands.StatusRestore
-	switch parent := b.parentIn(commands.MadeFrom(c), Outdated); {
+	switch parent := b.parentIn(c, Outdated); {
 	case isUsable && parent != "":
 		r.Reason = parentReason(parent)
 	case status == commands.StatusRestore:
@@ -91,11 +91,11 @@ func (b *builder) setPrediction(i int, status string) {
 	}
 }
 
-// parentIn returns one of the slugs of parents that has a call in one of states, or "". Of a cell with clones, only the
-// first call matters. That is the one whose image other cells use, if there is such a call.
-func (b *builder) parentIn(parents []string, states ...State) string {
-	for _, slug := range parents {
-		if i, ok := b.indexBySlug[slug]; ok && slices.Contains(states, b.results[i].State) {
+// parentIn returns the slug of an image that c is made from and that is in one of states, or "". It ignores parents
+// that have no call.
+func (b *builder) parentIn(c commands.Call, states ...State) string {
+	for _, slug := range commands.MadeFrom(c) {
+		if calls := b.indexesBySlug[slug]; calls != nil && slices.Contains(states, b.results[calls[0]].State) {
 			return slug
 		}
 	}

@@ -74,8 +74,7 @@ func (b *builder) checkZstd() {
 		if _, err := exec.LookPath("zstd"); err == nil || errors.Is(err, exec.ErrDot) {
 			return
 		}
-		cell, output := commands.CellOf(c)
-		d := diag.New(render.CodeNoProgram, cell.Options(output).Get("compression").Span, "cannot find the program `zstd`",
+		d := diag.New(render.CodeNoProgram, commands.ZstdSetting(c), "cannot find the program `zstd`",
 			"install the package `zstd`, or remove `compression`")
 		if b.DryRun {
 			d.Severity = diag.Warning

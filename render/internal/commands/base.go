@@ -145,7 +145,7 @@ func (c *callBuilder) addRegistryBase(image string, n *yamltree.Node) {
 // addParentBase makes the image of c.parent the base image.
 func (c *callBuilder) addParentBase() {
 	c.setBase(input{parentInput, c.parent.Output.Slug, c.imagePath(c.parent.Output)}, c.parent.At)
-	c.addFlag(ic.FlagImageFile, c.call.base.path)
+	c.addFlag(ic.FlagImageFile, c.uncompressedBase(c.call.base.path))
 }
 
 // addImageCache adds the cache directory for a base image from a registry. names are the values that identify the base

@@ -25,7 +25,7 @@ func (l *List) chownCommand(c Call) (command string, owned []string) {
 	if !startsWithSudo(l.options.Program) {
 		return "", nil
 	}
-	if c.isDir || NeedsZstd(c) {
+	if c.isDir || c.uncompressed != "" {
 		owned = append(owned, c.outputArg())
 	}
 	if c.cache == argPath(l.options.Images, layout.BaseCache) {

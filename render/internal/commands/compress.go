@@ -7,6 +7,7 @@ import (
 
 	"tailor/internal/diag"
 	"tailor/internal/ic"
+	"tailor/internal/source"
 	"tailor/render/bundle"
 )
 
@@ -14,9 +15,9 @@ import (
 
 const zstdKey = "compression"
 
-// checkZstd reports a `compression` that cannot be followed. The original tailor refuses it, and other workspaces have
+// checkZstdKey reports a `compression` that cannot be followed. The original tailor refuses it, and other workspaces have
 // been built with a warning.
-func (c *callBuilder) checkZstd() {
+func (c *callBuilder) checkZstdKey() {
 	n := getNonNull(c.Cell.Options(c.Output), zstdKey)
 	if n == nil || c.Output.Zstd {
 		return
@@ -45,32 +46,47 @@ func (c *callBuilder) addZstd() {
 		return
 	}
 	c.call.tempDir = c.tempDir()
+	c.call.zstdAt = c.Cell.Options(c.Output).Get(zstdKey).Span
 	c.call.uncompressed = argPath(c.tempDir(), c.Output.Slug+ic.Extension(c.Output.Format))
 }
 
 // outputArg returns the path to which Image Customizer writes the image.
 func (c Call) outputArg() string { return cmp.Or(c.uncompressed, c.Output) }
 
-// NeedsZstd reports whether c compresses its image with that program.
-func NeedsZstd(c Call) bool { return c.uncompressed != "" }
+// uncompressedBase returns the path at which Image Customizer reads image, the output of c.parent. If that is
+// compressed, it is a temporary copy.
+func (c *callBuilder) uncompressedBase(image string) string {
+	o := c.parent.Output
+	switch {
+	case !o.Zstd:
+		return image
+	case c.options.Format == "json":
+		return strings.TrimSuffix(image, ic.ZstdExtension)
+	}
+	c.call.tempDir = c.tempDir()
+	c.call.zstdAt = c.parent.Cell.Options(o).Get(zstdKey).Span
+	plain := argPath(c.tempDir(), o.Slug+ic.Extension(o.Format))
+	c.call.staged = append(c.call.staged, stagedFile{decompress, image, plain})
+	return plain
+}
+
+// NeedsZstd reports whether c runs that program.
+func NeedsZstd(c Call) bool { return !c.zstdAt.IsZero() }
+
+// ZstdSetting returns the place of the `compression` for which c runs zstd.
+func ZstdSetting(c Call) source.Span { return c.zstdAt }
 
 func (l *List) needsZstd() bool { return slices.ContainsFunc(l.Calls, NeedsZstd) }
 
-// checkCompressedParent reports a child that would take the compressed image of parent for an uncompressed one.
-func (p *Planner) checkCompressedParent(parent bundle.Parent) (found []diag.Diagnostic) {
-	switch name := parent.Cell.Image.Name; {
-	case !parent.Output.Zstd:
+// checkCompressedParent reports a config that would pack the compressed image of parent as an uncompressed one.
+func (p *Planner) checkCompressedParent(parent bundle.Parent) []diag.Diagnostic {
+	if !parent.Output.Zstd || parent.Packed == "" || strings.HasSuffix(parent.Packed, ic.ZstdExtension) {
 		return nil
-	case parent.IsBase && !slices.ContainsFunc(p.extra, extraFlag.setsBaseImage):
-		found = append(found, newError(ic.CodeFormat, parent.At, "a compressed image cannot be a base",
-			"give `"+name+"` another output without `compression`, and build on that one"))
-	case parent.Packed != "" && !strings.HasSuffix(parent.Packed, ic.ZstdExtension):
-		found = append(found, newError(ic.CodeFormat, parent.At,
-			"this image is compressed, and is called `"+parent.Output.ImageFile()+"`",
-			"write that name, or remove `compression` from the output of `"+name+"`"))
 	}
-	if p.checkOnly && found != nil {
-		found[0].Severity = diag.Warning
+	d := newError(ic.CodeFormat, parent.At, "this image is compressed, and is called `"+parent.Output.ImageFile()+"`",
+		"write that name, or remove `compression` from the output of `"+parent.Cell.Image.Name+"`")
+	if p.checkOnly {
+		d.Severity = diag.Warning
 	}
-	return found
+	return []diag.Diagnostic{d}
 }

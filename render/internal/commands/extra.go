@@ -83,6 +83,7 @@ func parseExtraFlags(args []render.Arg) []extraFlag {
 func (c *callBuilder) cellFlags() (flags []extraFlag) {
 	if c.BuildDirBase != "" {
 		dir := argPath(c.BuildDirBase, c.Output.Slug)
+		c.call.buildDir = dir
 		flags = append(flags, extraFlag{name: ic.FlagBuildDir, value: dir, words: []string{ic.FlagBuildDir, dir}})
 	}
 	for _, item := range c.ExtraParams.List() {

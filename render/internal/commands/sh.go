@@ -49,7 +49,7 @@ func (l *List) printShell(w io.Writer) {
 				`[ "$t_status" = 0 ] || exit "$t_status"`
 		}
 		fmt.Fprintln(w, call)
-		if NeedsZstd(c) { // the image appears only when it is complete
+		if c.uncompressed != "" { // the image appears only when it is complete
 			compressed := shell.Quote(c.uncompressed + ic.ZstdExtension)
 			fmt.Fprintln(w, "zstd -q -T0", shell.Quote(c.uncompressed), "-o", compressed, "</dev/null")
 			fmt.Fprintln(w, "mv -f", compressed, shell.Quote(c.Output))
@@ -86,7 +86,7 @@ func (l *List) setupSteps(c Call) (steps [][]string) {
 		steps = append(steps, step)
 	}
 	if c.tempDir != "" {
-		step := []string{"stage_files", c.tempDir}
+		step := []string{"stage_files", c.tempDir} //nolint:prealloc // it is short
 		for _, f := range c.staged {
 			step = append(step, string(f.how), f.from, f.to)
 		}

@@ -31,6 +31,7 @@ const (
 	copyRendered stageMethod = "rendered"
 	copySource   stageMethod = "source"
 	linkOutput   stageMethod = "link"
+	decompress   stageMethod = "zstd"
 )
 
 // tempDir returns the directory for the files that exist only while the call runs.
@@ -55,6 +56,11 @@ func (c *callBuilder) addStaging(config *bundle.Config) {
 		files = append(files, stagedFile{copyRendered, argPath(c.options.Configs, name), path.Clean(name)})
 	}
 	for _, u := range above {
+		if relpath.IsWithin(c.realPath(c.options.Images), c.realPath(c.fromBundleRoot(u.Path))) {
+			c.reportUnbuildable(ic.CodeArgument, diag.Label{Span: u.NamedAt},
+				"this directory contains `"+c.options.Images+"`, into which the image is built",
+				"build into another directory with `--images-dir`")
+		}
 		files = append(files, stagedFile{copySource, c.fromBundleRoot(u.Path), u.Path})
 	}
 	files = append(files, c.sideLinks(files)...)

@@ -91,7 +91,7 @@ shift 4
 call="" old_call="" configs="" config="" versioned="" search=${PATH-} has_program=""
 facts="" # lines of the record that are not about the content of a file
 inputs="" copies="" stale=$IFS sides="" parents="" arch="" runner="" cache="" download="" lock=""
-owned="" chown="" mounted="" made="" workspace=.. log="" scratch="" temp="" staged="" plain=""
+owned="" chown="" mounted="" made="" workspace=.. log="" scratch="" temp="" staged="" plain="" build_dir=""
 while [ "$1" != -- ]; do
   case $1 in
   --call) call=$2 ;;                       # HASH: of PROGRAM and the flags that the user added
@@ -109,6 +109,7 @@ while [ "$1" != -- ]; do
   --copy-glob) add_copy "$2" "$3" "$4"; shift 2 ;;
   --pack) copies=${copies}overwrite$IFS$2$IFS$3$IFS$IFS; shift ;; # FROM TO: an image to copy
   --side) sides=$sides$2$IFS ;;            # DIR: gets the files to sign, or the SELinux policy
+  --build-dir) build_dir=$2 ;;             # DIR: that of Image Customizer, unless it is in .build
   --temp) temp=$2 ;;                       # DIR: exists only while Image Customizer runs
   --stage) staged=$staged$2$IFS$3$IFS$4$IFS; shift 2 ;; # HOW FROM TO: see stage_files
   --zstd) plain=$2 ;;                      # FILE: Image Customizer writes it, and zstd makes IMAGE of it

@@ -60,7 +60,8 @@ remove_temp() (
 )
 
 # stage_files DIR [HOW FROM TO]... fills the temporary directory of a build. HOW is "rendered" to copy
-# from among the configs, "source" to copy and follow links, or "link" for a side output.
+# from among the configs, "source" to copy and follow links, "link" for a side output, or "zstd" to
+# decompress a base.
 stage_files() (
   mkdir -p "$1" || exit
   shift
@@ -69,6 +70,8 @@ stage_files() (
     case $1 in source) flags=-fpRL ;; *) flags=-fpRP ;; esac
     if [ "$1" = link ]; then
       (cd -P "${3%/*}" && mkdir -p -- "$2") && ln -s -- "$2" "$3"
+    elif [ "$1" = zstd ]; then
+      zstd -dq "$2" -o "$3" </dev/null
     elif [ -d "$2" ]; then
       mkdir -p "$3" && cp $flags "$2/." "$3"
     elif [ -e "$2" ]; then

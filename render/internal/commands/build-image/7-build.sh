@@ -110,7 +110,7 @@ is_leftover() {
 # still be mounted there, so the build directory is only renamed.
 set_killed_build_aside() (
   set +f
-  dir=$images/.build/$slug
+  dir=${build_dir:-$images/.build/$slug}
   for entry in "$dir"/*imageroot; do
     [ ! -d "$entry" ] || rmdir "$entry" 2>/dev/null || ! mv "$dir" "$dir.killed.$$" ||
       say "$slug: a killed build has left $dir.killed.$$; delete it once nothing is mounted there"
