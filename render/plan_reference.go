@@ -1,6 +1,7 @@
 package render
 
 import (
+	"fmt"
 	"maps"
 	"path"
 	"path/filepath"
@@ -81,10 +82,27 @@ func (c *Cell) resolveReferences() {
 		c.resolveInput(item)
 	}
 	for _, name := range c.Image.dependsOn {
-		if other := c.findProducer(name, &c.faults); other != nil {
-			c.references = append(c.references, Reference{Key: KeyDependsOn, Image: name, Slugs: other.slugsFor(c.Arch)})
-		}
+		c.resolveDependency(name)
 	}
+}
+
+// maxWaits limits the pairs of cells that one item of `dependsOn` orders, because each pair is an edge of the graph.
+const maxWaits = 100_000
+
+// resolveDependency adds the reference for an item of `dependsOn`.
+func (c *Cell) resolveDependency(name *yamltree.Node) {
+	other := c.findProducer(name, &c.faults)
+	if other == nil {
+		return
+	}
+	slugs := other.slugsFor(c.Arch)
+	if c.Image.cellCount*len(slugs) > maxWaits {
+		c.fail(CodeNoParent, name,
+			fmt.Sprintf("each cell would wait for %d others, which is too many for an image of this size", len(slugs)),
+			"list the image under `inputs` instead, which pairs each cell with one other")
+		return
+	}
+	c.references = append(c.references, Reference{Key: KeyDependsOn, Image: name, Slugs: slugs})
 }
 
 // resolveBaseImage adds the reference for `base.image`, if the cell has one.

@@ -129,8 +129,9 @@ func (s *search) inspect(file, shown string) []problem {
 	if err != nil {
 		return nil // the build reports what it cannot copy
 	}
-	defer root.Close()
-	inspector := emptyFinder(s.w, &Bundle{Dir: s.b.Dir, FS: root, Sources: FileSet{}, root: root}, s.prefix, s.o)
+	separate := &Bundle{Dir: s.b.Dir, FS: root, Sources: FileSet{}, root: root}
+	defer separate.Close()
+	inspector := emptyFinder(s.w, separate, s.prefix, s.o)
 	inspector.outputs, inspector.isInspector = s.outputs, true
 	name, _ := filepath.Rel(s.b.Dir, file) // both are absolute
 	other := &search{finder: inspector, searchResult: &searchResult{kind: s.kind}, img: s.img, namedAt: s.namedAt}

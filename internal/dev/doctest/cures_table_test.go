@@ -207,7 +207,7 @@ var cures = map[string][]cure{
 			create("tailor.yaml", "images: { members: [.] }\nbaseImages: [{ name: azl3, path: disk.vhdx }]"),
 		),
 		steps(
-			addBase(quote(4).fill("SLUG", "core_amd64_raw")),
+			addBase(quote(4).fill("NAME", "core")),
 			create("tailor.yaml", "images: { members: [., core] }"),
 			create("core/image.yaml", "name: core\nbase: { path: disk.vhdx }\noutputs: [{ format: raw }]"),
 		),

@@ -95,7 +95,7 @@ func (b *builder) setPrediction(i int, status string) {
 // that have no call.
 func (b *builder) parentIn(c commands.Call, states ...State) string {
 	for _, slug := range commands.MadeFrom(c) {
-		if calls := b.indexesBySlug[slug]; calls != nil && slices.Contains(states, b.results[calls[0]].State) {
+		if calls := b.indexesBySlug[slug]; len(calls) > 0 && slices.Contains(states, b.results[calls[0]].State) {
 			return slug
 		}
 	}
