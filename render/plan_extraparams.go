@@ -24,7 +24,10 @@ var reservedParams = []struct {
 	{[]string{ic.FlagOutput, ic.FlagOutputAlias}, "name the image with `imageName`, and its directory with `--images-dir`"},
 	{[]string{ic.FlagRPMSource}, "list the source under `rpmSources`"},
 	{
-		[]string{ic.FlagBuildDir, ic.FlagImageCache, ic.FlagToolsDir, "--log-format", "--log-color", "--log-level", "--log-file"},
+		[]string{
+			ic.FlagBuildDir, ic.FlagImageCache, ic.FlagToolsDir,
+			"--log-format", "--log-color", "--log-level", "--log-file",
+		},
 		"it depends on the machine, so write it after `--` on the command line",
 	},
 }

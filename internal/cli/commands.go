@@ -48,8 +48,8 @@ func (s *run) cutExtraArgs() (extra []render.Arg) {
 	return extra
 }
 
-// wrapperFlags are the flags of tailor that a wrapper for Image Customizer may well have too. Earlier releases passed them
-// on.
+// wrapperFlags are the flags of tailor that a wrapper for Image Customizer may well have too. Earlier releases passed
+// them on.
 var wrapperFlags = []string{
 	"verbose", "quiet", "color", "timestamps", "engine", "host", "log-dir", "ic-log-level", "checksums",
 	"arch", "output-dir", "build-dir-base", "clones",

@@ -149,8 +149,8 @@ func (g *graph) declaredRefs(c *Config) (refs []parentRef) {
 	return refs
 }
 
-// reportBaseFault reports the fault of a `base.image`. It is an error only for a build, and only if the key can be meant
-// for tailor: beside another base, a value that names no image may be a note for some other program.
+// reportBaseFault reports the fault of a `base.image`. It is an error only for a build, and only if the key can be
+// meant for tailor: beside another base, a value that names no image may be a note for some other program.
 func (g *graph) reportBaseFault(c *Config, d diag.Diagnostic) {
 	isNote := d.Code == render.CodeTwoBases && g.w.Image(c.Base.Get("image").Value) == nil && !g.w.IsForOriginal()
 	if d.Code != render.CodeTwoBases {

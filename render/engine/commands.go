@@ -80,7 +80,8 @@ func (r *run) checkPrintable(c CommandOptions, more ...string) {
 	}
 	oneLine := c.Format == "make" || c.Format == "ninja"
 	isBad := func(r rune) bool { return unicode.IsControl(r) && r != '\t' && (r != '\n' || oneLine) }
-	for _, text := range slices.Concat(source.Values(c.Extra), more, []string{c.Configs, c.Images, strings.TrimSpace(c.Program)}) {
+	texts := slices.Concat(source.Values(c.Extra), more, []string{c.Configs, c.Images, strings.TrimSpace(c.Program)})
+	for _, text := range texts {
 		if strings.ContainsFunc(text, isBad) {
 			r.usageError(r.Origin.File.Find(text), "the argument has a line break or another control character",
 				"write it on one line")

@@ -15,8 +15,8 @@ import (
 
 const zstdKey = "compression"
 
-// checkZstdKey reports a `compression` that cannot be followed. The original tailor refuses it, and other workspaces have
-// been built with a warning.
+// checkZstdKey reports a `compression` that cannot be followed. The original tailor refuses it, and other workspaces
+// have been built with a warning.
 func (c *callBuilder) checkZstdKey() {
 	n := getNonNull(c.Cell.Options(c.Output), zstdKey)
 	if n == nil || c.Output.Zstd {

@@ -21,8 +21,8 @@ func (p *Planner) checkLockFile() []diag.Diagnostic {
 		"tailor ignores `"+name+"`, so the container and the base images may be other ones than it pins", habit.NoLock)}
 }
 
-// checkOutputArtifacts warns that `outputArtifacts` is not followed, if the config extracts files. In a workspace of the
-// original tailor, the key also has a default.
+// checkOutputArtifacts warns that `outputArtifacts` is not followed, if the config extracts files. In a workspace of
+// the original tailor, the key also has a default.
 func (c *callBuilder) checkOutputArtifacts() {
 	const key = "outputArtifacts"
 	dir := ic.FieldArtifacts.In(c.Config)

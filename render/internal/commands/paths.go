@@ -58,7 +58,8 @@ func (p *Planner) fromBundleRoot(name string) string {
 
 // inBundle converts name from relative to the workspace root to relative to the root of the bundle.
 func (p *Planner) inBundle(name string) string {
-	rel, _ := filepath.Rel(filepath.Join(p.root, p.w.Settings.BundleRoot), filepath.Join(p.root, name)) // both are absolute
+	bundleRoot := filepath.Join(p.root, p.w.Settings.BundleRoot)
+	rel, _ := filepath.Rel(bundleRoot, filepath.Join(p.root, name)) // both are absolute
 	return rel
 }
 
