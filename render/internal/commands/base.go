@@ -53,6 +53,19 @@ func (c *callBuilder) addBaseFlags() {
 	}
 }
 
+// checkIgnoredBaseKeys warns of an `output` without an `image`, and of an `arch` that has no effect beside one.
+func (c *callBuilder) checkIgnoredBaseKeys() {
+	hasImage := getNonNull(c.Base, "image") != nil
+	if n := getNonNull(c.Base, "output"); n != nil && !hasImage {
+		c.warn(render.CodeIgnoredKey, labelOf(n), "tailor ignores the key `output`, because the base has no `image`",
+			"remove it; the formats to build belong under `outputs`, beside `base`")
+	}
+	if n := getNonNull(c.Base, "arch"); n != nil && hasImage && n.Value != c.Cell.Arch {
+		c.warn(render.CodeIgnoredKey, labelOf(n), "tailor ignores the key `arch` beside `image`",
+			"remove it, and set the architecture with the axis `arch` of `"+c.Cell.Image.Name+"`")
+	}
+}
+
 // checkOverriddenInput warns if `input.image` in the config names a different base image than n, the value in `base`.
 // That one is passed as a flag, which overrides the config.
 func (c *callBuilder) checkOverriddenInput(n *yamltree.Node) {
