@@ -23,27 +23,43 @@ func (r *run) list() ([]ImageInfo, error) {
 	if err := r.open(); err != nil {
 		return nil, err
 	}
-	cells := map[*render.Image]int{}
 	if selection := r.Selection(); selection.IsEmpty() && !selection.Partial {
+		counts := map[*render.Image]cellCount{}
 		for _, img := range r.workspace.Images {
-			cells[img] = r.workspace.CountCells(img, nil)
+			counts[img] = countAll(r.workspace, img)
 		}
-		return infosOf(r.workspace, cells), nil
+		return infosOf(r.workspace, counts), nil
 	}
 	if err := r.planCells(); err != nil {
 		return nil, err
 	}
-	for _, cell := range r.plan.Cells {
-		cells[cell.Image] += len(cell.Outputs)
-	}
-	return infosOf(r.workspace, cells), nil
+	return infosOf(r.workspace, countSelected(r.plan)), nil
 }
 
-// infosOf describes the images of w that are keys of the map cells, whose values are the numbers of cells to report.
-func infosOf(w *render.Workspace, cells map[*render.Image]int) []ImageInfo {
+// cellCount has the two numbers of an [ImageInfo].
+type cellCount struct{ cells, combinations int }
+
+// countAll returns the numbers of the whole image.
+func countAll(w *render.Workspace, img *render.Image) cellCount {
+	cells := w.CountCells(img, nil) // it also fills in img.Cells
+	return cellCount{cells: cells, combinations: len(img.Cells)}
+}
+
+// countSelected returns the numbers of each image that has cells in plan.
+func countSelected(plan *render.Plan) map[*render.Image]cellCount {
+	counts := map[*render.Image]cellCount{}
+	for _, cell := range plan.Cells {
+		n := counts[cell.Image]
+		counts[cell.Image] = cellCount{cells: n.cells + len(cell.Outputs), combinations: n.combinations + 1}
+	}
+	return counts
+}
+
+// infosOf describes the images of w that are keys of counts.
+func infosOf(w *render.Workspace, counts map[*render.Image]cellCount) []ImageInfo {
 	images := []ImageInfo{}
 	for _, img := range w.Images {
-		if n, ok := cells[img]; ok {
+		if n, ok := counts[img]; ok {
 			images = append(images, infoOf(img, n))
 		}
 	}
@@ -82,12 +98,15 @@ type ImageInfo struct {
 	Cells     int           `json:"cells"`
 	Features  []string      `json:"features"`
 	Axes      matrix.Matrix `json:"axes"`
+	// Combinations counts each combination of axis values once, whereas Cells counts slugs. Without a selection, it
+	// includes those that a fragment skips.
+	Combinations int `json:"combinations"`
 }
 
-func infoOf(img *render.Image, cellCount int) ImageInfo {
+func infoOf(img *render.Image, count cellCount) ImageInfo {
 	return ImageInfo{
-		img.Name, img.Path, img.Operation, img.Skip, cellCount,
-		append([]string{}, img.Features...), append(matrix.Matrix{}, img.Matrix...),
+		img.Name, img.Path, img.Operation, img.Skip, count.cells,
+		append([]string{}, img.Features...), append(matrix.Matrix{}, img.Matrix...), count.combinations,
 	}
 }
 
@@ -114,7 +133,7 @@ type FragmentInfo struct {
 func detailsOf(w *render.Workspace, img *render.Image) *ImageDetails {
 	cells := w.Evaluate(img)
 	d := &ImageDetails{
-		ImageInfo: infoOf(img, w.CountCells(img, nil)), Dir: filepath.Join(w.Dir(), img.Dir),
+		ImageInfo: infoOf(img, countAll(w, img)), Dir: filepath.Join(w.Dir(), img.Dir),
 		Outputs: []string{}, Bases: []json.RawMessage{}, Fragments: []FragmentInfo{},
 	}
 	seen := map[string]bool{}

@@ -50,11 +50,7 @@ func (r *run) validate(v ValidateOptions) ([]ImageInfo, error) {
 	if r.failed() {
 		return nil, errReported
 	}
-	slugs := map[*render.Image]int{}
-	for _, cell := range r.plan.Cells {
-		slugs[cell.Image] += len(cell.Outputs)
-	}
-	return infosOf(w, slugs), nil
+	return infosOf(w, countSelected(r.plan)), nil
 }
 
 // convertsCell reports whether a cell is a conversion that names other cells, which must then exist.
