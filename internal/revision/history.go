@@ -2,8 +2,9 @@ package revision
 
 import (
 	"context"
-	"os"
+	"iter"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -23,19 +24,79 @@ func (r *Repository) LastChange(ctx context.Context, commit string, globs []stri
 
 // LastChanges returns up to limit results of [Repository.LastChange], newest first: for commit, then for the parent of
 // that change, and so on. It stops after a merge or a root commit.
-func (r *Repository) LastChanges(ctx context.Context, commit string, globs []string, limit int) (changes [][]string) {
-	args := append(make([]string, 0, 4+len(globs)), "--max-count="+strconv.Itoa(limit), "--format=%P", commit, "--")
+func (r *Repository) LastChanges(ctx context.Context, commit string, globs []string, limit int) [][]string {
+	changes := r.changes(ctx, globs, limit, commit)
+	if i := slices.IndexFunc(changes, func(change []string) bool { return len(change) != 2 }); i >= 0 {
+		return changes[:i+1]
+	}
+	return changes
+}
+
+// MainlineChanges is like [Repository.LastChanges], but goes on after a merge, with its first parent.
+func (r *Repository) MainlineChanges(ctx context.Context, commit string, globs []string, limit int) [][]string {
+	return r.changes(ctx, globs, limit, "--first-parent", commit)
+}
+
+// ChangesElsewhere is like [Repository.LastChanges] for the commits that a ref or a reflog reaches, but HEAD does not.
+func (r *Repository) ChangesElsewhere(ctx context.Context, globs []string, limit int) [][]string {
+	return r.changes(ctx, globs, limit, "--all", "--reflog", "^HEAD")
+}
+
+// changes returns up to limit commits that changed a file matching globs, newest first, each followed by its parents.
+// revisions are arguments of `git rev-list`. If git fails, there are none.
+func (r *Repository) changes(ctx context.Context, globs []string, limit int, revisions ...string) (changes [][]string) {
+	args := append([]string{"--max-count=" + strconv.Itoa(limit), "--format=%P"}, revisions...)
+	for _, text := range strings.Split(r.runWithGlobs(ctx, "rev-list", args, globs), "commit ")[1:] {
+		changes = append(changes, r.parseCommits(text))
+	}
+	return changes
+}
+
+// runWithGlobs runs git in the directory that was passed to [Find], and returns "" if it fails.
+func (r *Repository) runWithGlobs(ctx context.Context, command string, args, globs []string) string {
+	args = append(slices.Clone(args), "--")
 	for _, glob := range globs {
 		args = append(args, "./"+glob)
 	}
 	g := git{filepath.Join(r.git.dir, r.Prefix), append([]string{"GIT_LITERAL_PATHSPECS=0"}, r.git.env...)}
-	found, _ := g.run(ctx, "rev-list", args...) // a failure ends the history
-	for _, text := range strings.Split(found, "commit ")[1:] {
-		if changes = append(changes, r.parseCommits(text)); len(changes[len(changes)-1]) != 2 {
-			break
+	out, _ := g.run(ctx, command, args...)
+	return out
+}
+
+// ChangedFiles returns the files matching globs that differ between two commits, sorted. If to is "", it stands for the
+// index. The globs and the result are relative to the directory that was passed to [Find].
+func (r *Repository) ChangedFiles(ctx context.Context, from, to string, globs []string) []string {
+	command, args := "diff-tree", []string{"-r", from, to}
+	if to == "" {
+		command, args = "diff-index", []string{"--cached", from}
+	}
+	args = append([]string{"-z", "--name-only", "--no-renames", "--relative"}, args...)
+	return strings.FieldsFunc(r.runWithGlobs(ctx, command, args, globs), func(r rune) bool { return r == 0 })
+}
+
+// MergeBases returns the best common ancestors of two commits. There is usually one.
+func (r *Repository) MergeBases(ctx context.Context, a, b string) []string {
+	bases, _ := r.git.run(ctx, "merge-base", "--all", a, b) // it fails if there is none
+	return r.parseCommits(bases)
+}
+
+// Versions yields the contents that a file had in commits and their ancestors, newest first. name is relative to the
+// top of the working tree.
+func (r *Repository) Versions(ctx context.Context, commits []string, name string) iter.Seq[[]byte] {
+	return func(yield func([]byte) bool) {
+		changed, _ := r.git.run(ctx, "rev-list", append(slices.Clone(commits), "--", name)...)
+		start := func() *batch { return r.git.newBatch(ctx, "cat-file", "--batch") }
+		reader := start()
+		defer func() { reader.close() }()
+		for commit := range strings.FieldsSeq(changed) {
+			text, err := reader.read(commit + ":" + unsafeInRequest.ReplaceAllString(name, "?"))
+			if err != nil { // this commit deleted the file
+				reader = start()
+			} else if !yield([]byte(text)) {
+				return
+			}
 		}
 	}
-	return changes
 }
 
 // Summary describes a commit.
@@ -75,73 +136,4 @@ func (r *Repository) parseCommits(output string) []string {
 		r.commits[commit] = commit
 	}
 	return commits
-}
-
-// gitDirOf returns the git directory of the working tree that contains dir, following a `.git` file as in a linked
-// worktree or a submodule. It returns false if there is none.
-func gitDirOf(dir string) (string, bool) {
-	for ; ; dir = filepath.Dir(dir) {
-		gitDir := filepath.Join(dir, ".git")
-		if target, ok := strings.CutPrefix(strings.TrimSpace(string(readSmallFile(gitDir))), "gitdir: "); ok {
-			if gitDir = target; !filepath.IsAbs(target) {
-				gitDir = filepath.Join(dir, target)
-			}
-		}
-		if _, err := os.Stat(filepath.Join(gitDir, "HEAD")); err == nil || dir == filepath.Dir(dir) {
-			return gitDir, err == nil
-		}
-	}
-}
-
-// PendingOperation returns the operation that git has not finished in the working tree that contains dir: `rebase`,
-// `merge`, `revert`, `cherry-pick`, or "". It does not run git. dir is absolute, without links.
-func PendingOperation(dir string) string {
-	gitDir, ok := gitDirOf(dir)
-	if !ok {
-		return ""
-	}
-	// REBASE_HEAD is not checked, because git can leave it behind.
-	for _, sign := range []struct{ file, operation string }{
-		{"rebase-merge", "rebase"}, {"rebase-apply", "rebase"}, {"MERGE_HEAD", "merge"}, {"SQUASH_MSG", "merge"},
-		{"REVERT_HEAD", "revert"}, {"CHERRY_PICK_HEAD", "cherry-pick"},
-	} {
-		if _, err := os.Lstat(filepath.Join(gitDir, sign.file)); err == nil {
-			return sign.operation
-		}
-	}
-	return ""
-}
-
-// HeadStamp returns a text that changes whenever HEAD moves, also away and back, and when a merge begins. It returns
-// false outside of a repository, and does not run git. dir is absolute, without links.
-func HeadStamp(dir string) (string, bool) {
-	gitDir, ok := gitDirOf(dir)
-	if !ok {
-		return "", false
-	}
-	read := func(name string) string { return strings.TrimSpace(string(readSmallFile(filepath.Join(gitDir, name)))) }
-	if log := read("logs/HEAD"); log != "" {
-		return lastReflogEntry(log) + read("MERGE_HEAD"), true
-	}
-	parts := []string{read("HEAD"), read("MERGE_HEAD")}
-	// Without a reflog file, use the modification times of the refs.
-	branch := filepath.Join(read("commondir"), strings.TrimPrefix(parts[0], "ref: "))
-	for _, name := range []string{"HEAD", branch, "reftable/tables.list"} {
-		if info, err := os.Stat(filepath.Join(gitDir, name)); err == nil {
-			parts = append(parts, strconv.FormatInt(info.ModTime().UnixNano(), 10))
-		}
-	}
-	return strings.Join(parts, " "), true
-}
-
-// lastReflogEntry returns the byte offset and the text of the last line of the reflog log. It skips one final checkout
-// that stayed at the same commit, as by `git switch -c`.
-func lastReflogEntry(log string) string {
-	start := strings.LastIndexByte(log, '\n') + 1
-	from, rest, _ := strings.Cut(log[start:], " ")
-	if start > 0 && strings.HasPrefix(rest, from) && strings.Contains(rest, "\tcheckout: ") {
-		log = log[:start-1]
-		start = strings.LastIndexByte(log, '\n') + 1
-	}
-	return strconv.Itoa(start) + " " + log[start:]
 }

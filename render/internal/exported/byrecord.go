@@ -15,42 +15,40 @@ func (r *Review) judgeByRecord(f *Finding) bool {
 		// the last export saw this file, and it was not tailor's then
 		return f.Config == nil && f.Recorded == "" && r.purpose != ForCheck && r.record.isCurrent()
 	}
-	switch doubt := r.history.operationDoubt(f); {
-	case last.Absorbed && len(r.history.heads()) == 1:
-		f.absorbEntry = last
+	switch {
+	case last.Absorbed && len(r.history.heads()) == 1 || r.history.operationDoubt(f) != "":
+		f.recordEntry = last
 		return false
 	case f.Config == nil:
-		f.removalDoubt = doubt
-	case bytes.Equal(last.Text, f.Text) && doubt == "":
+	case bytes.Equal(last.Text, f.Text):
 		f.State = output.SourcesChanged
 	default:
-		r.mergeThreeWay(f, pastSince(parse(last.Text), doubt))
+		r.mergeThreeWay(f, threeway.Since(parse(last.Text)))
 	}
 	return true
 }
 
-// pastSince is like [threeway.Since], but attaches doubt to every later change of the sources.
-func pastSince(old *yamltree.Node, doubt string) threeway.History {
-	return func(part threeway.Locator) threeway.Agreement {
-		return threeway.Agreement{Value: part(old), Known: true, Doubt: doubt}
-	}
-}
-
-// pastOf returns the lookup of the last agreement between the file of f and its sources. The record of an absorb takes
-// precedence over the commits, unless the sources are back at their state in HEAD, as after `git restore`: then a
+// pastOf returns the lookup of the last agreement between the file of f and its sources. The record takes precedence
+// over the commits, unless the sources are back at their state in HEAD after an absorb, as after `git restore`: then a
 // committed edit is unabsorbed, as it would be in a fresh clone.
 func (r *Review) pastOf(f *Finding) threeway.History {
 	committed := r.history.committedPast(f)
-	if f.absorbEntry == nil {
+	if f.recordEntry == nil {
 		return committed
 	}
-	recorded := pastSince(parse(f.absorbEntry.Text), r.history.operationDoubt(f))
-	head := r.history.versionAt(r.history.heads()[0], f.Path)
+	recorded, heads := parse(f.recordEntry.Text), r.history.heads()
+	head := r.history.versionAt(heads[0], f.Path)
+	mayBeUndone := f.recordEntry.Absorbed && len(heads) == 1 && head.sources != nil
 	return func(part threeway.Locator) threeway.Agreement {
-		old, config := recorded(part), part(f.doc.Root)
-		if head.sources != nil && yamltree.Equal(old.Value, config) && yamltree.Equal(part(head.config()), config) &&
+		old, config := threeway.Agreement{Value: part(recorded), Known: true}, part(f.doc.Root)
+		if mayBeUndone && yamltree.Equal(old.Value, config) && yamltree.Equal(part(head.config()), config) &&
 			yamltree.Equal(part(head.sources), part(f.sources)) {
 			return committed(part)
+		}
+		if doubt := r.history.operationDoubt(f); doubt != "" {
+			if past := committed(part); past.Doubt != "" || !past.Known || !yamltree.Equal(past.Value, old.Value) {
+				old.Doubt = doubt
+			}
 		}
 		return old
 	}

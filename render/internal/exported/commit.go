@@ -11,12 +11,22 @@ import (
 
 	"tailor/internal/diag"
 	"tailor/internal/layout"
+	"tailor/internal/view"
 	"tailor/internal/yamledit"
 	"tailor/internal/yamltree"
 	"tailor/render"
 	"tailor/render/bundle"
 	"tailor/render/internal/load"
 )
+
+// workingTree stands for the files on disk where a commit is expected.
+const workingTree = ""
+
+// snapshot is a state of the sources: those of a commit, with some files replaced.
+type snapshot struct {
+	commit string
+	files  map[string][]byte // by path from the root of the workspace; nil deletes a file
+}
 
 // versionAt returns the version of the config name in commit, and loads the commit if necessary. name must be one of
 // the followed configs.
@@ -34,7 +44,7 @@ func (h *history) renderedAt(commit, name string) *yamltree.Node {
 
 // loadCommit caches the version in commit of every followed config: its text, and what its sources render.
 func (h *history) loadCommit(commit string) {
-	versions, images := map[string]*version{}, map[string]bool{}
+	versions := map[string]*version{}
 	for _, f := range h.followed {
 		v := &version{commit: commit, text: h.readFile(commit, filepath.Join(h.dir, f.Path))}
 		v.config = sync.OnceValue(func() *yamltree.Node { return parse(v.text) })
@@ -43,28 +53,41 @@ func (h *history) loadCommit(commit string) {
 		} else if h.versions[f.Path] == nil {
 			h.versions[f.Path] = map[string]*version{}
 		}
-		if h.versions[f.Path][commit], h.lastLoaded[f.Path] = v, commit; v.text != nil || f.Text == nil {
-			versions[f.Path], images[f.Image] = v, true
+		h.versions[f.Path][commit] = v
+		h.lastLoaded[f.Path] = commit
+		if v.text != nil || f.Text == nil {
+			versions[f.Path] = v
 		}
 	}
-	if len(versions) > 0 {
-		h.readSources(h.readFile(commit, filepath.Join(h.root, h.w.Marker())), slices.Sorted(maps.Keys(images)), versions)
-	}
+	h.readSources(snapshot{commit: commit}, versions)
 }
 
-// readSources renders the open commit into versions, which are keyed by path, and marks them as broken if that fails.
-// marker is the text of the commit's tailor.yaml, or nil. As a fast path, it first tries a workspace that has only
-// images: see BenchmarkAbsorb.
-func (h *history) readSources(marker []byte, images []string, versions map[string]*version) {
+// readSources renders s into versions, which are keyed by the paths of followed configs, and marks them as broken if
+// that fails. As a fast path, it first tries a workspace that has only their images: see BenchmarkAbsorb.
+func (h *history) readSources(s snapshot, versions map[string]*version) {
+	if len(versions) == 0 {
+		return
+	}
+	marker, isReplaced := s.files[h.w.Marker()]
+	if !isReplaced {
+		marker = h.readFile(s.commit, filepath.Join(h.root, h.w.Marker()))
+	}
 	if marker == nil {
 		return
 	}
+	images := map[string]bool{}
+	for _, f := range h.followed {
+		if versions[f.Path] != nil {
+			images[f.Image] = true
+		}
+	}
 	lacks := func(v *version) bool { return v.sources == nil }
-	if restricted := h.restrictMembers(marker, images); restricted != nil && h.renderVersions(restricted, versions) &&
+	restricted := h.restrictMembers(marker, slices.Sorted(maps.Keys(images)))
+	if restricted != nil && h.renderVersions(s, restricted, versions) &&
 		!slices.ContainsFunc(slices.Collect(maps.Values(versions)), lacks) {
 		return
 	}
-	if !h.renderVersions(marker, versions) {
+	if !h.renderVersions(s, marker, versions) {
 		for _, v := range versions {
 			v.sources, v.broken = nil, true
 		}
@@ -86,12 +109,21 @@ func (h *history) restrictMembers(marker []byte, images []string) []byte {
 	return yamltree.Append(nil, yamledit.With(root, yamledit.Keys("export"), nil))
 }
 
-// renderVersions renders the open commit, with marker as the text of its tailor.yaml, and stores the results in
-// versions. It returns false if the workspace has errors or git fails.
-func (h *history) renderVersions(marker []byte, versions map[string]*version) bool {
+// renderVersions renders s, with marker as the text of its tailor.yaml, and stores the results in versions. It returns
+// false if the workspace has errors or git fails.
+func (h *history) renderVersions(s snapshot, marker []byte, versions map[string]*version) bool {
 	place := render.Place{Dir: h.root, Marker: h.w.Marker(), Standalone: h.w.Marker() == layout.Image}
-	o := render.OpenOptions{
-		Edited: map[string][]byte{place.Marker: marker}, View: load.CheckedOut(h.w, h.workTree, h.tree),
+	o := render.OpenOptions{Edited: map[string][]byte{}, Gone: map[string]bool{}}
+	for name, text := range s.files {
+		o.Edited[name] = text
+		o.Gone[name] = text == nil
+	}
+	o.Edited[place.Marker] = marker
+	if s.commit != workingTree {
+		if !h.openTree(s.commit) {
+			return false
+		}
+		o.View = load.CheckedOut(h.w, h.workTree, h.tree)
 	}
 	w, err := render.OpenContext(h.ctx, place, o, nil)
 	if err != nil {
@@ -115,7 +147,7 @@ func (h *history) renderVersions(marker []byte, versions map[string]*version) bo
 			v.sources, v.slug, v.image, v.siblings = c.Config, c.Output.Slug, c.Cell.Image.Name, configs[c.Cell.Image]
 		}
 	}
-	return !w.Report().HasErrors() && h.tree.Err() == nil
+	return !w.Report().HasErrors() && (s.commit == workingTree || h.tree.Err() == nil)
 }
 
 // exportPath returns the path of the config c relative to the export directory.
@@ -126,18 +158,27 @@ func exportPath(o bundle.Options, c render.Rendering) string {
 	return c.Path()
 }
 
-// readFile returns the content of the file name in commit, or nil. It leaves that commit open as h.tree. name is
-// absolute, without symbolic links.
-func (h *history) readFile(commit, name string) []byte {
+// openTree makes commit the open one, h.tree, and reports whether git could open it.
+func (h *history) openTree(commit string) bool {
 	if h.treeCommit != commit {
 		h.closeTree()
 		h.tree, _ = h.repo.Open(h.ctx, commit)
 		h.treeCommit = commit
 	}
-	if h.tree == nil || !h.tree.Covers(name) {
-		return nil
+	return h.tree != nil
+}
+
+// readFile returns the content of the file name in commit, or nil. name is absolute, without symbolic links. Reading
+// from another commit than the last time starts a git process.
+func (h *history) readFile(commit, name string) []byte {
+	var files view.View = view.Disk{}
+	if commit != workingTree {
+		if !h.openTree(commit) || !h.tree.Covers(name) {
+			return nil
+		}
+		files = h.tree
 	}
-	file, err := h.tree.Open(name)
+	file, err := files.Open(name)
 	if err != nil {
 		return nil
 	}

@@ -8,8 +8,8 @@
 //  2. The commits (history.go).
 //  3. The manifest, which has one hash for the whole config (judge.go).
 //
-// The sources win only if their change is unlikely to be an accident (divergence.go). Otherwise the user is asked
-// (questions.go).
+// The sources win only if their change is unlikely to be an accident (divergence.go, intended.go). Otherwise the user
+// is asked (questions.go).
 //
 // All three can be wrong, because none sees what happens between a command and a commit. So no irreversible step relies
 // on them: see [Review.LosesUncommitted].
@@ -64,7 +64,7 @@ type Finding struct {
 	faults          []diag.Diagnostic  // the YAML errors of the file
 	sources         *yamltree.Node     // the config that the sources render
 	merged          *yamltree.Node     // the file with the changes that only the sources made
-	absorbEntry     *entry             // its record entry, if it was absorbed since HEAD last moved
+	recordEntry     *entry             // its valid record entry, if the commits must be consulted too
 	inRemarks       bool               // [Review.Remarks] lists its changed values and its backup
 	removalDoubt    string             // when the cell of an orphan was removed, if that may be an accident
 	historyTooShort bool               // a shallow clone lacks the commits that would decide

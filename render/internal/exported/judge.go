@@ -66,7 +66,7 @@ func (r *Review) newFinding(k *output.Case) *Finding {
 // file as SourcesChanged and returns true. That avoids parsing most configs, and searching earlier commits for them.
 func (r *Review) judgeByHead(f *Finding) bool {
 	heads := r.history.heads()
-	if f.Config == nil || f.absorbEntry != nil || len(heads) != 1 || r.history.operation != "" {
+	if f.Config == nil || f.recordEntry != nil || len(heads) != 1 || r.history.operation != "" {
 		return false
 	}
 	v := r.history.versionAt(heads[0], f.Path)

@@ -1,0 +1,185 @@
+package exported
+
+import (
+	"bytes"
+	"maps"
+	"path"
+	"slices"
+	"sync"
+
+	"tailor/internal/layout"
+	"tailor/internal/threeway"
+	"tailor/internal/yamltree"
+	"tailor/render"
+)
+
+// maxOriginals is the number of commits outside the history of HEAD that are searched for the original of a copy.
+const maxOriginals = 30
+
+// merge describes a step that git may have made by combining the work of several branches: it applied changes to the
+// commit onto.
+//
+// Each branch may be exported correctly while their combination is not. If one adds a variant and another changes a
+// shared value, the new config has the old value. tailor recognizes that by repeating the merge of the sources.
+type merge struct {
+	onto    string
+	changes []change
+	// isCopy is true for a rebased, cherry-picked or squashed commit, which does not name the other branch.
+	isCopy bool
+	// results returns what the merged sources render, by path: once, or after a conflict once for each side.
+	results func() []map[string]*version
+}
+
+// sides returns the last commits of the branches that m combines.
+func (m *merge) sides() []string {
+	commits := []string{m.onto}
+	for _, c := range m.changes {
+		commits = append(commits, c.to)
+	}
+	return commits
+}
+
+// mergedFrom checks whether the config of f and its sources differ in part only because s combined branches on which
+// they agreed. If so, it returns the version of the config on such a branch, and otherwise nil. at is its version in s.
+func (s *step) mergedFrom(f *Finding, at *version, part threeway.Locator) *version {
+	for _, m := range s.mergesFor(f.image()) {
+		var sides []*version
+		for _, commit := range m.sides() {
+			if v := s.h.versionAt(commit, f.Path); v.text != nil {
+				sides = append(sides, v)
+			}
+		}
+		disagrees := func(v *version) bool { return !v.agreesOn(part) }
+		if len(sides) > 0 && !slices.ContainsFunc(sides, disagrees) &&
+			s.h.explainsConfig(m, f.Path, at, part) && m.explainsSources(f.Path, at, part) {
+			return sides[0]
+		}
+	}
+	return nil
+}
+
+// explainsSources reports whether m gives the sources the value that they have in at, however its conflicts are
+// resolved. So nobody has lost that value in a conflict.
+func (m *merge) explainsSources(name string, at *version, part threeway.Locator) bool {
+	return !slices.ContainsFunc(m.results(), func(versions map[string]*version) bool {
+		v := versions[name]
+		return v.broken || (v.sources == nil) != (at.sources == nil) || !yamltree.Equal(part(v.sources), part(at.sources))
+	})
+}
+
+// explainsConfig reports whether the config name got the value that it has in at from m, and not from an edit.
+func (h *history) explainsConfig(m *merge, name string, at *version, part threeway.Locator) bool {
+	hasValue := func(root *yamltree.Node) bool { return root != nil && yamltree.Equal(part(root), part(at.config())) }
+	ours := h.versionAt(m.onto, name)
+	merged := ours.text
+	for _, c := range m.changes {
+		base, theirs := h.versionAt(c.from, name), h.versionAt(c.to, name)
+		// A conflict may be resolved with either side. A copy may also have been amended, so it needs a clearer sign.
+		isChosen := func(side *version) bool { return hasValue(side.config()) }
+		if m.isCopy {
+			bothChanged := !bytes.Equal(ours.text, base.text) && !bytes.Equal(theirs.text, base.text)
+			isChosen = func(side *version) bool { return bothChanged && bytes.Equal(side.text, at.text) }
+		}
+		if isChosen(ours) || isChosen(theirs) {
+			return true
+		}
+		merged = mergeFile(base.text, merged, theirs.text)
+	}
+	return hasValue(parse(merged)) || slices.ContainsFunc(h.mistakenForRenamed(m, name, at), hasValue)
+}
+
+// mistakenForRenamed returns the configs whose changes git may have carried over to the config name. Configs are so
+// alike that git sees a rename if a branch removes one variant and adds another.
+func (h *history) mistakenForRenamed(m *merge, name string, at *version) (configs []*yamltree.Node) {
+	neighbors := []string{path.Join(render.EscapeGlob(path.Dir(h.fromRoot(name))), "*"+path.Ext(name))}
+	for _, side := range m.sides() {
+		if h.versionAt(side, name).text != nil {
+			continue
+		}
+		changed := h.repo.ChangedFiles(h.ctx, side, at.commit, neighbors)
+		after := h.readFiles(at.commit, h.root, changed)
+		for i, text := range h.readFiles(side, h.root, changed) {
+			if after[i] == nil && !layout.IsFragment(changed[i]) {
+				configs = append(configs, parse(text))
+			}
+		}
+	}
+	return configs
+}
+
+// mergesFor returns the merges that s may be, as far as the sources of img are concerned.
+func (s *step) mergesFor(img *render.Image) []*merge {
+	return cached(s.merges, img, func() (all []*merge) {
+		switch len(s.parents) {
+		case 0:
+		case 1:
+			all = s.copies(img)
+		default:
+			all = s.recordedMerges()
+		}
+		for _, m := range all {
+			m.results = sync.OnceValue(func() []map[string]*version {
+				ours, theirs := s.h.replay(img, m.onto, m.changes...)
+				results := []map[string]*version{s.h.renderSnapshot(img, ours)}
+				if !maps.EqualFunc(ours.files, theirs.files, hasSameData) {
+					results = append(results, s.h.renderSnapshot(img, theirs))
+				}
+				return results
+			})
+		}
+		return all
+	})
+}
+
+// recordedMerges returns the merge of the parents of s, once for each merge base of the last parent.
+func (s *step) recordedMerges() (all []*merge) {
+	var earlier []change
+	for _, parent := range s.parents[1:] {
+		all = nil
+		for _, base := range s.h.repo.MergeBases(s.h.ctx, s.parents[0], parent) {
+			all = append(all, &merge{onto: s.parents[0], changes: append(slices.Clone(earlier), change{base, parent})})
+		}
+		if all == nil { // the clone is shallow, or the histories are unrelated
+			return nil
+		}
+		earlier = all[0].changes
+	}
+	return all
+}
+
+// copies returns a merge for each commit or branch that makes the same change to the sources as s, on top of another
+// commit. After a rebase, cherry-pick or squash, the original is found for as long as a branch or a reflog has it.
+func (s *step) copies(img *render.Image) (all []*merge) {
+	h, onto := s.h, s.parents[0]
+	changedFiles := func(from, to string) []string { return h.repo.ChangedFiles(h.ctx, from, to, h.globsOf(img)) }
+	files := changedFiles(onto, s.commit)
+	if len(files) == 0 || s.isRevert() {
+		return nil
+	}
+	addIfOriginal := func(c change, changed []string) {
+		if c.from == onto || !slices.Equal(changed, files) {
+			return
+		}
+		if again, _ := h.replay(img, s.commit, c); len(again.files) == 0 { // s has the whole change
+			all = append(all, &merge{onto: onto, changes: []change{c}, isCopy: true})
+		}
+	}
+	isUnrelated := func(name string) bool { return !slices.Contains(files, name) }
+	for _, other := range h.repo.ChangesElsewhere(h.ctx, append(h.followedGlobs(), h.globsOf(img)...), maxOriginals) {
+		if len(other) == 1 {
+			continue
+		}
+		original, parent := other[0], other[1]
+		own := changedFiles(parent, original)
+		addIfOriginal(change{parent, original}, own)
+		if len(other) == 2 && slices.ContainsFunc(own, isUnrelated) { // it cannot be the end of a squashed branch
+			continue
+		}
+		for _, base := range h.repo.MergeBases(h.ctx, onto, original) {
+			if base != parent {
+				addIfOriginal(change{base, original}, changedFiles(base, original))
+			}
+		}
+	}
+	return all
+}

@@ -1,0 +1,163 @@
+package exported
+
+import (
+	"bytes"
+	"maps"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"tailor/internal/items"
+	"tailor/internal/layout"
+	"tailor/internal/relpath"
+	"tailor/internal/source"
+	"tailor/internal/template"
+	"tailor/internal/threeway"
+	"tailor/internal/yamltree"
+	"tailor/render"
+)
+
+// scalar is a scalar in a source file.
+type scalar struct {
+	// place has the keys and the names of the items that lead to it, each followed by a NUL.
+	place string
+	node  *yamltree.Node
+}
+
+// sourceValue identifies a rendered value, for all cells that get it from the same text.
+type sourceValue struct {
+	image *render.Image
+	span  source.Span
+	data  string
+}
+
+// configEdit is a config that a step has changed or added.
+type configEdit struct {
+	after  *yamltree.Node
+	before []*yamltree.Node // in each parent that has it
+}
+
+// wasTyped reports whether value, a part of what the sources of f render, is one that they never had before s.
+//
+// An accident removes text from a source or brings back older text, so this looks at the source files and renders
+// nothing. An inherited value that appears because its override is gone is not new, even if the cell never had it.
+func (s *step) wasTyped(f *Finding, value *yamltree.Node) (was bool) {
+	value.Walk(func(n *yamltree.Node) {
+		if was || n.Kind != yamltree.Scalar || n.Span.IsZero() {
+			return
+		}
+		isItself := func(t scalar) bool { return t.node.Span.Start == n.Span.Start }
+		was = slices.ContainsFunc(s.typedIn(n.Span.File.Path, n.Style == yamltree.Whole), isItself) ||
+			s.wasTypedElsewhere(f.Config.Cell, n)
+	})
+	return was
+}
+
+// wasTypedElsewhere reports whether old text gives the scalar n because of new text in a layer of cell: a param that n
+// uses, or the name of the feature or the included file that n is in.
+func (s *step) wasTypedElsewhere(cell *render.Cell, n *yamltree.Node) bool {
+	usesParams, file := template.Is(n.Span.Text()), layout.Stem(path.Base(n.Span.File.Path))
+	causes := func(t scalar) bool {
+		keys := strings.Split(t.place, "\x00")
+		if slices.Contains(keys, "params") {
+			return usesParams && strings.Contains(n.Value, t.node.Value)
+		}
+		return (slices.Contains(keys, "features") || n.Via != nil) && layout.Stem(path.Base(t.node.Value)) == file
+	}
+	return slices.ContainsFunc(cell.Layers, func(l *render.Layer) bool {
+		return slices.ContainsFunc(s.typedIn(l.File().Path, false), causes)
+	}) || slices.ContainsFunc(s.typedIn(s.h.w.Marker(), false), causes)
+}
+
+// typedIn returns those scalars of the source file name that it has more often at their place than it ever had before
+// s. isText says that the whole file is one scalar. It returns none if the earlier versions are unknown.
+func (s *step) typedIn(name string, isText bool) []scalar {
+	return cached(s.typed, name, func() []scalar {
+		h := s.h
+		file := render.WithoutLinks(filepath.Join(h.root, name))
+		if len(s.parents) == 0 || h.isShallow() || h.workTree.Ignores(file) || !h.openTree(s.parents[0]) ||
+			!relpath.IsWithin(file, h.root) {
+			return nil
+		}
+		now := scalarsOf(h.readFile(workingTree, file), isText)
+		dropOld := func(text []byte) {
+			old := scalarsOf(text, isText)
+			maps.DeleteFunc(now, func(key string, same []scalar) bool { return len(same) <= len(old[key]) })
+		}
+		dropOld(h.readFile(s.parents[0], file)) // unlike the versions, this goes through submodules and filters
+		if len(now) == 0 {
+			return nil
+		}
+		for text := range h.repo.Versions(h.ctx, s.parents, h.tree.FromTop(file)) {
+			dropOld(text)
+			if len(now) == 0 {
+				break
+			}
+		}
+		return slices.Concat(slices.Collect(maps.Values(now))...)
+	})
+}
+
+// scalarsOf returns the scalars in the text of a source file, grouped by their place and their data.
+func scalarsOf(text []byte, isText bool) map[string][]scalar {
+	all := map[string][]scalar{}
+	var collect func(place string, n *yamltree.Node)
+	collect = func(place string, n *yamltree.Node) {
+		if n.Kind == yamltree.Scalar {
+			key := place + items.DataKey(n)
+			all[key] = append(all[key], scalar{place, n})
+		}
+		for _, e := range n.Entries {
+			collect(place+e.Key.Name+"\x00", e.Value)
+		}
+		for _, item := range n.Items {
+			collect(place+items.Name(item)+"\x00", item)
+		}
+	}
+	root := parse(text)
+	if isText {
+		root, _ = yamltree.Text(source.New("", text))
+	}
+	if root != nil {
+		collect("", root)
+	}
+	return all
+}
+
+// gaveToSome reports whether s gave value, the part of the sources of f that its config lacks, to another config of the
+// image. siblings are the paths of those configs.
+func (s *step) gaveToSome(f *Finding, siblings map[string]bool, value *yamltree.Node, part threeway.Locator) bool {
+	return cached(s.partial, sourceValue{f.image(), value.Span, items.DataKey(value)}, func() bool {
+		variesByCell := template.Is(value.Span.Text())
+		return slices.ContainsFunc(s.changedConfigs(f.image(), siblings), func(e *configEdit) bool {
+			after := part(e.after)
+			isOld := func(before *yamltree.Node) bool { return yamltree.Equal(part(before), after) }
+			return (yamltree.Equal(after, value) || variesByCell && after != nil) && !slices.ContainsFunc(e.before, isOld)
+		})
+	})
+}
+
+// changedConfigs returns the configs of img that s has changed or added. siblings are the paths of all its configs.
+func (s *step) changedConfigs(img *render.Image, siblings map[string]bool) []*configEdit {
+	return cached(s.changed, img, func() (edits []*configEdit) {
+		names := slices.Sorted(maps.Keys(siblings))
+		before := make([][][]byte, len(s.parents))
+		for i, parent := range s.parents {
+			before[i] = s.h.readFiles(parent, s.h.dir, names)
+		}
+		for k, text := range s.h.readFiles(s.commit, s.h.dir, names) {
+			if slices.ContainsFunc(before, func(texts [][]byte) bool { return bytes.Equal(texts[k], text) }) {
+				continue
+			}
+			e := &configEdit{after: parse(text)}
+			for _, texts := range before {
+				if root := parse(texts[k]); root != nil {
+					e.before = append(e.before, root)
+				}
+			}
+			edits = append(edits, e)
+		}
+		return edits
+	})
+}
