@@ -74,13 +74,10 @@ func (h *history) explainsConfig(m *merge, name string, at *version, part threew
 	merged := ours.text
 	for _, c := range m.changes {
 		base, theirs := h.versionAt(c.from, name), h.versionAt(c.to, name)
-		// A conflict may be resolved with either side. A copy may also have been amended, so it needs a clearer sign.
-		isChosen := func(side *version) bool { return hasValue(side.config()) }
-		if m.isCopy {
-			bothChanged := !bytes.Equal(ours.text, base.text) && !bytes.Equal(theirs.text, base.text)
-			isChosen = func(side *version) bool { return bothChanged && bytes.Equal(side.text, at.text) }
-		}
-		if isChosen(ours) || isChosen(theirs) {
+		// A conflict may be resolved with either side. In a copy that is committed, the same could be an amended edit.
+		mayChoose := !m.isCopy ||
+			at.commit == workingTree && !bytes.Equal(ours.text, base.text) && !bytes.Equal(theirs.text, base.text)
+		if mayChoose && (hasValue(ours.config()) || hasValue(theirs.config())) {
 			return true
 		}
 		merged = mergeFile(base.text, merged, theirs.text)
