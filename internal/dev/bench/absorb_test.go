@@ -35,20 +35,16 @@ func BenchmarkAbsorb(b *testing.B) {
 // absorbOldEdit edits a config of the largest image. Each later commit changes the definition of that image, and none
 // exports, so all its configs are followed through all commits.
 func (l *lab) absorbOldEdit() {
-	commit := func() {
-		l.run("git", "add", ".")
-		l.run("git", "-c", "user.name=bench", "-c", "user.email=bench@example.com", "commit", "-m", "work")
-	}
 	write(l.b, l.workspace, map[string]string{".gitignore": bundle.ManifestName + "\n"})
 	l.run("git", "init")
 	l.run(l.tailor, "export")
-	commit()
+	l.commit()
 	config := l.configOfLargestImage()
 	l.addPackage(config, "edited")
-	commit()
+	l.commit()
 	for i := range 20 {
 		l.addPackage(filepath.Join(filepath.Dir(config), "image.yaml"), fmt.Sprint("added-", i))
-		commit()
+		l.commit()
 	}
 	var ours, base runs
 	for l.b.Loop() {
