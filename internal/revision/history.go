@@ -46,21 +46,23 @@ func (r *Repository) ChangesElsewhere(ctx context.Context, globs []string, limit
 // revisions are arguments of `git rev-list`. If git fails, there are none.
 func (r *Repository) changes(ctx context.Context, globs []string, limit int, revisions ...string) (changes [][]string) {
 	args := append([]string{"--max-count=" + strconv.Itoa(limit), "--format=%P"}, revisions...)
-	for _, text := range strings.Split(r.runWithGlobs(ctx, "rev-list", args, globs), "commit ")[1:] {
+	out, _ := r.runWithGlobs(ctx, "rev-list", args, globs)
+	for _, text := range strings.Split(out, "commit ")[1:] {
 		changes = append(changes, r.parseCommits(text))
 	}
 	return changes
 }
 
-// runWithGlobs runs git in the directory that was passed to [Find], and returns "" if it fails.
-func (r *Repository) runWithGlobs(ctx context.Context, command string, args, globs []string) string {
+// runWithGlobs runs git in the directory that was passed to [Find]. env is added to its environment.
+func (r *Repository) runWithGlobs(
+	ctx context.Context, command string, args, globs []string, env ...string,
+) (string, error) {
 	args = append(slices.Clone(args), "--")
 	for _, glob := range globs {
 		args = append(args, "./"+glob)
 	}
-	g := git{filepath.Join(r.git.dir, r.Prefix), append([]string{"GIT_LITERAL_PATHSPECS=0"}, r.git.env...)}
-	out, _ := g.run(ctx, command, args...)
-	return out
+	g := git{filepath.Join(r.git.dir, r.Prefix), slices.Concat([]string{"GIT_LITERAL_PATHSPECS=0"}, r.git.env, env)}
+	return g.run(ctx, command, args...)
 }
 
 // ChangedFiles returns the files matching globs that differ between two commits, sorted. If to is "", it stands for the
@@ -71,13 +73,8 @@ func (r *Repository) ChangedFiles(ctx context.Context, from, to string, globs []
 		command, args = "diff-index", []string{"--cached", from}
 	}
 	args = append([]string{"-z", "--name-only", "--no-renames", "--relative"}, args...)
-	return strings.FieldsFunc(r.runWithGlobs(ctx, command, args, globs), func(r rune) bool { return r == 0 })
-}
-
-// MergeBases returns the best common ancestors of two commits. There is usually one.
-func (r *Repository) MergeBases(ctx context.Context, a, b string) []string {
-	bases, _ := r.git.run(ctx, "merge-base", "--all", a, b) // it fails if there is none
-	return r.parseCommits(bases)
+	out, _ := r.runWithGlobs(ctx, command, args, globs)
+	return strings.FieldsFunc(out, func(r rune) bool { return r == 0 })
 }
 
 // Versions yields the contents that a file had in commits and their ancestors, newest first. name is relative to the

@@ -124,7 +124,7 @@ func (r *Review) inSources(c *bundle.Config) func(string) bool {
 
 // sourceComments returns the comments that the values of a config have in the sources.
 func (r *Review) sourceComments(c *bundle.Config) (all lines) {
-	r.treeOf(c.Rendering).Walk(func(n *yamltree.Node) { all = append(all, r.sourceCommentOf(n).Lines()...) })
+	treeOf(r.w, c.Rendering).Walk(func(n *yamltree.Node) { all = append(all, r.sourceCommentOf(n).Lines()...) })
 	return all
 }
 

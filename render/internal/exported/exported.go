@@ -123,16 +123,16 @@ func (r *Review) IsSkipped(d output.Drift) bool {
 func (r *Review) load(f *Finding) bool {
 	if f.doc == nil {
 		f.doc, f.faults = yamledit.Open(r.history.fromRoot(f.Path), f.Text)
-		f.sources = r.treeOf(f.Config.Rendering)
+		f.sources = treeOf(r.w, f.Config.Rendering)
 	}
 	return f.doc.Root != nil && f.doc.Root.Kind == yamltree.Map
 }
 
 // treeOf returns the tree of the config c, whose nodes have their positions in the sources. A bundle does not keep the
 // tree, so it is merged again if necessary.
-func (r *Review) treeOf(c render.Rendering) *yamltree.Node {
+func treeOf(w *render.Workspace, c render.Rendering) *yamltree.Node {
 	if c.Config == nil {
-		c, _, _ = c.Trial(c.Cell.Layers, r.w.Params())
+		c, _, _ = c.Trial(c.Cell.Layers, w.Params())
 	}
 	return c.Config
 }

@@ -13,9 +13,6 @@ import (
 	"tailor/render"
 )
 
-// maxOriginals is the number of commits outside the history of HEAD that are searched for the original of a copy.
-const maxOriginals = 30
-
 // merge describes a step that git may have made by combining the work of several branches: it applied changes to the
 // commit onto.
 //
@@ -32,7 +29,8 @@ type merge struct {
 
 // sides returns the last commits of the branches that m combines.
 func (m *merge) sides() []string {
-	commits := []string{m.onto}
+	commits := make([]string, 0, 1+len(m.changes))
+	commits = append(commits, m.onto)
 	for _, c := range m.changes {
 		commits = append(commits, c.to)
 	}
@@ -42,7 +40,11 @@ func (m *merge) sides() []string {
 // mergedFrom checks whether the config of f and its sources differ in part only because s combined branches on which
 // they agreed. If so, it returns the version of the config on such a branch, and otherwise nil. at is its version in s.
 func (s *step) mergedFrom(f *Finding, at *version, part threeway.Locator) *version {
-	for _, m := range s.mergesFor(f.image()) {
+	merges := s.mergesFor(f.image())
+	if len(merges) == 0 && len(s.parents) > 1 && s.h.isShallow() { // the clone lacks the merge base
+		f.historyTooShort = true
+	}
+	for _, m := range merges {
 		var sides []*version
 		for _, commit := range m.sides() {
 			if v := s.h.versionAt(commit, f.Path); v.text != nil {
@@ -50,12 +52,22 @@ func (s *step) mergedFrom(f *Finding, at *version, part threeway.Locator) *versi
 			}
 		}
 		disagrees := func(v *version) bool { return !v.agreesOn(part) }
-		if len(sides) > 0 && !slices.ContainsFunc(sides, disagrees) &&
-			s.h.explainsConfig(m, f.Path, at, part) && m.explainsSources(f.Path, at, part) {
+		if len(sides) == 0 || slices.ContainsFunc(sides, disagrees) || !s.h.explainsConfig(m, f.Path, at, part) {
+			continue
+		}
+		if m.explainsSources(f.Path, at, part) || s.isCleanMerge(f.image()) {
 			return sides[0]
 		}
 	}
 	return nil
+}
+
+// isCleanMerge reports whether the sources of img in s are what git makes of its two parents without a conflict. Unlike
+// [history.replay], git follows renamed files, and merges changes to different lines of one text.
+func (s *step) isCleanMerge(img *render.Image) bool {
+	return len(s.parents) == 2 && cached(s.clean, img, func() bool {
+		return s.h.repo.IsCleanMerge(s.h.ctx, s.commit, s.parents[0], s.parents[1], s.h.globsOf(img))
+	})
 }
 
 // explainsSources reports whether m gives the sources the value that they have in at, however its conflicts are
@@ -82,7 +94,8 @@ func (h *history) explainsConfig(m *merge, name string, at *version, part threew
 		}
 		merged = mergeFile(base.text, merged, theirs.text)
 	}
-	return hasValue(parse(merged)) || slices.ContainsFunc(h.mistakenForRenamed(m, name, at), hasValue)
+	return bytes.Equal(merged, at.text) || hasValue(parse(merged)) ||
+		slices.ContainsFunc(h.mistakenForRenamed(m, name, at), hasValue)
 }
 
 // mistakenForRenamed returns the configs whose changes git may have carried over to the config name. Configs are so
@@ -140,43 +153,6 @@ func (s *step) recordedMerges() (all []*merge) {
 			return nil
 		}
 		earlier = all[0].changes
-	}
-	return all
-}
-
-// copies returns a merge for each commit or branch that makes the same change to the sources as s, on top of another
-// commit. After a rebase, cherry-pick or squash, the original is found for as long as a branch or a reflog has it.
-func (s *step) copies(img *render.Image) (all []*merge) {
-	h, onto := s.h, s.parents[0]
-	changedFiles := func(from, to string) []string { return h.repo.ChangedFiles(h.ctx, from, to, h.globsOf(img)) }
-	files := changedFiles(onto, s.commit)
-	if len(files) == 0 || s.isRevert() {
-		return nil
-	}
-	addIfOriginal := func(c change, changed []string) {
-		if c.from == onto || !slices.Equal(changed, files) {
-			return
-		}
-		if again, _ := h.replay(img, s.commit, c); len(again.files) == 0 { // s has the whole change
-			all = append(all, &merge{onto: onto, changes: []change{c}, isCopy: true})
-		}
-	}
-	isUnrelated := func(name string) bool { return !slices.Contains(files, name) }
-	for _, other := range h.repo.ChangesElsewhere(h.ctx, append(h.followedGlobs(), h.globsOf(img)...), maxOriginals) {
-		if len(other) == 1 {
-			continue
-		}
-		original, parent := other[0], other[1]
-		own := changedFiles(parent, original)
-		addIfOriginal(change{parent, original}, own)
-		if len(other) == 2 && slices.ContainsFunc(own, isUnrelated) { // it cannot be the end of a squashed branch
-			continue
-		}
-		for _, base := range h.repo.MergeBases(h.ctx, onto, original) {
-			if base != parent {
-				addIfOriginal(change{base, original}, changedFiles(base, original))
-			}
-		}
 	}
 	return all
 }

@@ -1,7 +1,6 @@
 package exported
 
 import (
-	"bytes"
 	"maps"
 	"path"
 	"path/filepath"
@@ -13,7 +12,6 @@ import (
 	"tailor/internal/relpath"
 	"tailor/internal/source"
 	"tailor/internal/template"
-	"tailor/internal/threeway"
 	"tailor/internal/yamltree"
 	"tailor/render"
 )
@@ -25,31 +23,18 @@ type scalar struct {
 	node  *yamltree.Node
 }
 
-// sourceValue identifies a rendered value, for all cells that get it from the same text.
-type sourceValue struct {
-	image *render.Image
-	span  source.Span
-	data  string
-}
-
-// configEdit is a config that a step has changed or added.
-type configEdit struct {
-	after  *yamltree.Node
-	before []*yamltree.Node // in each parent that has it
-}
-
-// wasTyped reports whether value, a part of what the sources of f render, is one that they never had before s.
+// wasTyped reports whether value, a part of what cell renders, is one that the sources never had before s.
 //
 // An accident removes text from a source or brings back older text, so this looks at the source files and renders
 // nothing. An inherited value that appears because its override is gone is not new, even if the cell never had it.
-func (s *step) wasTyped(f *Finding, value *yamltree.Node) (was bool) {
+func (s *step) wasTyped(cell *render.Cell, value *yamltree.Node) (was bool) {
 	value.Walk(func(n *yamltree.Node) {
 		if was || n.Kind != yamltree.Scalar || n.Span.IsZero() {
 			return
 		}
 		isItself := func(t scalar) bool { return t.node.Span.Start == n.Span.Start }
 		was = slices.ContainsFunc(s.typedIn(n.Span.File.Path, n.Style == yamltree.Whole), isItself) ||
-			s.wasTypedElsewhere(f.Config.Cell, n)
+			s.wasTypedElsewhere(cell, n)
 	})
 	return was
 }
@@ -123,41 +108,4 @@ func scalarsOf(text []byte, isText bool) map[string][]scalar {
 		collect("", root)
 	}
 	return all
-}
-
-// gaveToSome reports whether s gave value, the part of the sources of f that its config lacks, to another config of the
-// image. siblings are the paths of those configs.
-func (s *step) gaveToSome(f *Finding, siblings map[string]bool, value *yamltree.Node, part threeway.Locator) bool {
-	return cached(s.partial, sourceValue{f.image(), value.Span, items.DataKey(value)}, func() bool {
-		variesByCell := template.Is(value.Span.Text())
-		return slices.ContainsFunc(s.changedConfigs(f.image(), siblings), func(e *configEdit) bool {
-			after := part(e.after)
-			isOld := func(before *yamltree.Node) bool { return yamltree.Equal(part(before), after) }
-			return (yamltree.Equal(after, value) || variesByCell && after != nil) && !slices.ContainsFunc(e.before, isOld)
-		})
-	})
-}
-
-// changedConfigs returns the configs of img that s has changed or added. siblings are the paths of all its configs.
-func (s *step) changedConfigs(img *render.Image, siblings map[string]bool) []*configEdit {
-	return cached(s.changed, img, func() (edits []*configEdit) {
-		names := slices.Sorted(maps.Keys(siblings))
-		before := make([][][]byte, len(s.parents))
-		for i, parent := range s.parents {
-			before[i] = s.h.readFiles(parent, s.h.dir, names)
-		}
-		for k, text := range s.h.readFiles(s.commit, s.h.dir, names) {
-			if slices.ContainsFunc(before, func(texts [][]byte) bool { return bytes.Equal(texts[k], text) }) {
-				continue
-			}
-			e := &configEdit{after: parse(text)}
-			for _, texts := range before {
-				if root := parse(texts[k]); root != nil {
-					e.before = append(e.before, root)
-				}
-			}
-			edits = append(edits, e)
-		}
-		return edits
-	})
 }

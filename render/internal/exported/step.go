@@ -17,12 +17,13 @@ type step struct {
 	parents []string
 
 	merges   map[*render.Image][]*merge      // cache of mergesFor
+	clean    map[*render.Image]bool          // cache of isCleanMerge
 	mainline map[*render.Image][][]string    // cache of earlierChanges
 	undone   map[undoing]map[string]*version // cache of without
 	stale    map[string]*version             // cache of exportedEarlier, by path
 	typed    map[string][]scalar             // cache of typedIn, by path
-	changed  map[*render.Image][]*configEdit // cache of changedConfigs
-	partial  map[sourceValue]bool            // cache of gaveToSome
+	siblings map[*render.Image][]sibling     // cache of siblingsOf
+	partial  map[sourceValue]bool            // cache of isInSomeConfigs
 }
 
 // stepOf returns the step that led to v, a version that [history.walk] has passed. If v is nil, it returns the step
@@ -36,11 +37,12 @@ func (h *history) stepOf(v *version) *step {
 		h.steps[commit] = &step{
 			h: h, commit: commit, parents: parents,
 			merges:   map[*render.Image][]*merge{},
+			clean:    map[*render.Image]bool{},
 			mainline: map[*render.Image][][]string{},
 			undone:   map[undoing]map[string]*version{},
 			stale:    map[string]*version{},
 			typed:    map[string][]scalar{},
-			changed:  map[*render.Image][]*configEdit{},
+			siblings: map[*render.Image][]sibling{},
 			partial:  map[sourceValue]bool{},
 		}
 	}
