@@ -38,8 +38,9 @@ func (r *Repository) MainlineChanges(ctx context.Context, commit string, globs [
 }
 
 // ChangesElsewhere is like [Repository.LastChanges] for the commits that a ref or a reflog reaches, but HEAD does not.
-func (r *Repository) ChangesElsewhere(ctx context.Context, globs []string, limit int) [][]string {
-	return r.changes(ctx, globs, limit, "--all", "--reflog", "^HEAD")
+// It returns only those whose message contains text, which may be "".
+func (r *Repository) ChangesElsewhere(ctx context.Context, text string, globs []string, limit int) [][]string {
+	return r.changes(ctx, globs, limit, "--fixed-strings", "--grep="+text, "--all", "--reflog", "^HEAD")
 }
 
 // changes returns up to limit commits that changed a file matching globs, newest first, each followed by its parents.

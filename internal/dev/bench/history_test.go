@@ -10,7 +10,7 @@ import (
 
 // BenchmarkExportNewValue exports 256 cells in a fresh clone, after a squash that brought a new value without its
 // export. To know that the value is new, tailor must search 110 earlier commits. The floor is the same export after a
-// commit that changed only sources, which needs no search.
+// commit that changed only sources, which needs no search, and prints the configs instead of editing them in place.
 func BenchmarkExportNewValue(b *testing.B) {
 	b.Setenv("GIT_CONFIG_GLOBAL", os.DevNull)
 	l := newLab(b, program(b), workspace(256))

@@ -2,6 +2,7 @@ package exported
 
 import (
 	"bytes"
+	"iter"
 	"maps"
 	"path"
 	"slices"
@@ -27,6 +28,19 @@ type merge struct {
 	results func() []map[string]*version
 }
 
+// newMerge returns the merge that applies changes to the sources of img in the commit onto.
+func (h *history) newMerge(img *render.Image, onto string, changes ...change) *merge {
+	results := sync.OnceValue(func() []map[string]*version {
+		ours, theirs := h.replay(img, onto, changes...)
+		all := []map[string]*version{h.renderSnapshot(img, ours)}
+		if !maps.EqualFunc(ours.files, theirs.files, hasSameData) {
+			all = append(all, h.renderSnapshot(img, theirs))
+		}
+		return all
+	})
+	return &merge{onto: onto, changes: changes, results: results}
+}
+
 // sides returns the last commits of the branches that m combines.
 func (m *merge) sides() []string {
 	commits := make([]string, 0, 1+len(m.changes))
@@ -40,11 +54,10 @@ func (m *merge) sides() []string {
 // mergedFrom checks whether the config of f and its sources differ in part only because s combined branches on which
 // they agreed. If so, it returns the version of the config on such a branch, and otherwise nil. at is its version in s.
 func (s *step) mergedFrom(f *Finding, at *version, part threeway.Locator) *version {
-	merges := s.mergesFor(f.image())
-	if len(merges) == 0 && len(s.parents) > 1 && s.h.isShallow() { // the clone lacks the merge base
+	if len(s.parents) > 1 && len(s.recordedMerges(f.image())) == 0 && s.h.isShallow() { // it lacks the merge base
 		f.historyTooShort = true
 	}
-	for _, m := range merges {
+	for m := range s.mergesFor(f.image()) {
 		var sides []*version
 		for _, commit := range m.sides() {
 			if v := s.h.versionAt(commit, f.Path); v.text != nil {
@@ -117,42 +130,31 @@ func (h *history) mistakenForRenamed(m *merge, name string, at *version) (config
 	return configs
 }
 
-// mergesFor returns the merges that s may be, as far as the sources of img are concerned.
-func (s *step) mergesFor(img *render.Image) []*merge {
-	return cached(s.merges, img, func() (all []*merge) {
-		switch len(s.parents) {
-		case 0:
-		case 1:
-			all = s.copies(img)
-		default:
-			all = s.recordedMerges()
-		}
-		for _, m := range all {
-			m.results = sync.OnceValue(func() []map[string]*version {
-				ours, theirs := s.h.replay(img, m.onto, m.changes...)
-				results := []map[string]*version{s.h.renderSnapshot(img, ours)}
-				if !maps.EqualFunc(ours.files, theirs.files, hasSameData) {
-					results = append(results, s.h.renderSnapshot(img, theirs))
-				}
-				return results
-			})
-		}
-		return all
-	})
+// mergesFor yields the merges that s may be, as far as the sources of img are concerned.
+func (s *step) mergesFor(img *render.Image) iter.Seq[*merge] {
+	if len(s.parents) == 1 {
+		return s.copies(img)
+	}
+	return slices.Values(s.recordedMerges(img))
 }
 
 // recordedMerges returns the merge of the parents of s, once for each merge base of the last parent.
-func (s *step) recordedMerges() (all []*merge) {
-	var earlier []change
-	for _, parent := range s.parents[1:] {
-		all = nil
-		for _, base := range s.h.repo.MergeBases(s.h.ctx, s.parents[0], parent) {
-			all = append(all, &merge{onto: s.parents[0], changes: append(slices.Clone(earlier), change{base, parent})})
-		}
-		if all == nil { // the clone is shallow, or the histories are unrelated
-			return nil
-		}
-		earlier = all[0].changes
+func (s *step) recordedMerges(img *render.Image) []*merge {
+	if len(s.parents) == 0 {
+		return nil
 	}
-	return all
+	return cached(s.merges, img, func() (all []*merge) {
+		var earlier []change
+		for _, parent := range s.parents[1:] {
+			all = nil
+			for _, base := range s.h.repo.MergeBases(s.h.ctx, s.parents[0], parent) {
+				all = append(all, s.h.newMerge(img, s.parents[0], append(slices.Clone(earlier), change{base, parent})...))
+			}
+			if all == nil { // the clone is shallow, or the histories are unrelated
+				return nil
+			}
+			earlier = all[0].changes
+		}
+		return all
+	})
 }

@@ -16,14 +16,15 @@ type step struct {
 	commit  string // or workingTree
 	parents []string
 
-	merges   map[*render.Image][]*merge      // cache of mergesFor
-	clean    map[*render.Image]bool          // cache of isCleanMerge
-	mainline map[*render.Image][][]string    // cache of earlierChanges
-	undone   map[undoing]map[string]*version // cache of without
-	stale    map[string]*version             // cache of exportedEarlier, by path
-	typed    map[string][]scalar             // cache of typedIn, by path
-	siblings map[*render.Image][]sibling     // cache of siblingsOf
-	partial  map[sourceValue]bool            // cache of isInSomeConfigs
+	merges     map[*render.Image][]*merge      // cache of recordedMerges
+	candidates map[*render.Image][]candidate   // cache of candidatesFor
+	clean      map[*render.Image]bool          // cache of isCleanMerge
+	mainline   map[*render.Image][][]string    // cache of earlierChanges
+	undone     map[undoing]map[string]*version // cache of without
+	stale      map[string]*version             // cache of exportedEarlier, by path
+	typed      map[string][]scalar             // cache of typedIn, by path
+	siblings   map[*render.Image][]sibling     // cache of siblingsOf
+	partial    map[sourceValue]bool            // cache of isInSomeConfigs
 }
 
 // stepOf returns the step that led to v, a version that [history.walk] has passed. If v is nil, it returns the step
@@ -36,14 +37,15 @@ func (h *history) stepOf(v *version) *step {
 	if h.steps[commit] == nil {
 		h.steps[commit] = &step{
 			h: h, commit: commit, parents: parents,
-			merges:   map[*render.Image][]*merge{},
-			clean:    map[*render.Image]bool{},
-			mainline: map[*render.Image][][]string{},
-			undone:   map[undoing]map[string]*version{},
-			stale:    map[string]*version{},
-			typed:    map[string][]scalar{},
-			siblings: map[*render.Image][]sibling{},
-			partial:  map[sourceValue]bool{},
+			merges:     map[*render.Image][]*merge{},
+			clean:      map[*render.Image]bool{},
+			candidates: map[*render.Image][]candidate{},
+			mainline:   map[*render.Image][][]string{},
+			undone:     map[undoing]map[string]*version{},
+			stale:      map[string]*version{},
+			typed:      map[string][]scalar{},
+			siblings:   map[*render.Image][]sibling{},
+			partial:    map[sourceValue]bool{},
 		}
 	}
 	return h.steps[commit]
