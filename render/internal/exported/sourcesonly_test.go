@@ -121,7 +121,9 @@ func (m *team) makeCommits() (changed []string) {
 func (m *team) exportAndCommit() {
 	m.require(m.succeeds("export"), "export fails although nothing was merged")
 	m.git("add", ".")
-	m.tryGit("commit", "-qm", "work") // it fails if nothing has changed
+	// The number keeps equal commits on two branches apart. The command fails if nothing has changed.
+	m.serial++
+	m.tryGit("commit", "-qm", "work "+strconv.Itoa(m.serial))
 }
 
 func (m *team) discard(commit string) {
