@@ -9,11 +9,14 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"tailor/internal/dev/long"
 )
 
 // TestSourcesOnly lets people change only the sources, export before each commit, and combine their branches in the
 // ways that git offers. With -v the test prints how often the next export asked a question.
 func TestSourcesOnly(t *testing.T) {
+	long.Test(t)
 	counts := map[string]int{}
 	for seed := range *histories {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
