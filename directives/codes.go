@@ -35,4 +35,5 @@ const (
 	CodeParamShape          diag.Code = "T0505" // a param that is used in a text and is not a scalar with a value
 	CodeUnavailableName     diag.Code = "T0506" // a built-in that is not known yet where it is used
 	CodeInterpolationBudget diag.Code = "T0507" // an interpolation that makes too much text
+	CodeLostIndent          diag.Code = "T0523" // warning: a param of several lines at an indented `${name}`
 )

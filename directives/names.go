@@ -27,6 +27,7 @@ type Names struct {
 	paramsOnly bool                           // fill in only a part's params; the result is still a template
 	paramCache map[string]filledParam         // an entry is zero if the param has a fault
 	valueCache map[*yamltree.Node]filledValue // by template node; nil unless Follow was called
+	warnings   []diag.Diagnostic
 }
 
 // filledParam is a param with its names filled in.
@@ -108,6 +109,7 @@ func (f *filler) fillText(n *yamltree.Node) (string, bool) {
 			text = unfilledMark + p.Text + "}"
 		case p.IsName:
 			text, ok = f.resolveName(n, p)
+			f.checkIndent(n, p, out, text)
 		}
 		allOK = allOK && ok
 		if f.budget < 0 {

@@ -47,7 +47,7 @@ func (i *inclusion) bindParams(directive string, path, root, given *yamltree.Nod
 	const bytesPerValue = 256 // converts filled-in text to values for the include budget
 	f := &filler{Names: &Names{Params: params, paramsOnly: true}, budget: MaxInterpolated}
 	out := f.fillValue(root)
-	i.faults = append(i.faults, f.faults...)
+	i.faults = append(append(i.faults, f.faults...), f.warnings...)
 	return out, params, len(f.faults) == 0 && i.chargeBudget((MaxInterpolated-f.budget)/bytesPerValue, path.Span)
 }
 

@@ -118,6 +118,7 @@ var Warnings = append([]diag.Code{
 	CodeTwoBases, CodeOriginalText, CodeNoProgram, CodeMissingInput, CodeRewrittenInput, CodeNotMounted,
 	keycheck.CodeKey, keycheck.CodeValue, keycheck.CodeShape,
 	CodeAssetOutside, CodeAssetTooLarge, CodeAssetIrregular, CodeEdited, CodeEditedStale, CodeUnspelt, checks.CodeIdle,
+	checks.CodeUnchecked, checks.CodeIdleWhere,
 }, slices.Concat(fragments.Warnings, mistakeWarnings)...)
 
 // The codes of warnings about common mistakes; docs/errors.md has an example of each and what to do.
@@ -134,6 +135,8 @@ const (
 	CodeIdleEmpty       diag.Code = "T0472" // a `[]` or `{}` that does not clear the inherited value
 	CodeLeftEmpty       diag.Code = "T0473" // an empty map that an `$unset` leaves
 	CodeIdlePolicy      diag.Code = "T0474" // a policy that applies to no value
+	CodeEmptyOverride   diag.Code = "T0511" // a `--set` with an empty value
+	CodeJoinedOverrides diag.Code = "T0512" // a `--set` whose value looks like several params
 	CodeUnfilledName    diag.Code = "T0520" // a `${name}` where names are not filled in
 	CodeCapturedName    diag.Code = "T0521" // a `${name}` that is a variable of the script around it
 	CodeAfterFill       diag.Code = "T0522" // a list edit whose result is wrong once names are filled in
@@ -142,5 +145,5 @@ const (
 var mistakeWarnings = []diag.Code{
 	CodeSplitValue, CodeNoValue, CodeForeignOperator, CodeIdleMember, CodeNotRead, CodeIgnoredKey, CodeWrongLevel,
 	CodeIdleUnset, CodeNoTarget, CodeIdleEmpty, CodeLeftEmpty, CodeIdlePolicy,
-	CodeUnfilledName, CodeCapturedName, CodeAfterFill,
+	CodeUnfilledName, CodeCapturedName, CodeAfterFill, CodeEmptyOverride, CodeJoinedOverrides, directives.CodeLostIndent,
 }

@@ -47,6 +47,7 @@ func (w *Workspace) Plan(s Selection) *Plan {
 		}
 	}
 	w.checkOverrides(p.report)
+	plan.warnOfOverrides()
 	if w.report.Errors() == 0 {
 		w.reportUnknownSlugs(p)
 	}

@@ -69,7 +69,7 @@ var (
 		names: slices.Concat([]string{"skip"}, sectionNames, []string{"signing"}),
 		moved: map[string]string{
 			"name": "image.yaml", "matrix": "image.yaml", "selectors": "image.yaml", "features": "image.yaml",
-			"operation": "image.yaml", "checks": "image.yaml", "imageName": "image.yaml", "baseImages": "tailor.yaml",
+			"operation": "image.yaml", "imageName": "image.yaml", "baseImages": "tailor.yaml",
 			KeyInputs: "image.yaml", KeyDependsOn: "image.yaml",
 			"match": conditionPath, // of the original tailor
 			"when":  conditionPath, "if": conditionPath, "unless": conditionPath, "condition": conditionPath,
@@ -109,7 +109,7 @@ func (w *Workspace) loadLayers(img *Image) {
 		if i == 0 || !fragments.SameRank(img.Fragments[i-1], fragment) {
 			l.rank++
 		}
-		f.checkKeys(root, l.Path, fragmentKeys)
+		f.checkKeys(root, l.Path, keysOfFragment(fragment, root))
 		f.getBool(root, "skip")
 		img.addLayer(l, root, &f)
 	}

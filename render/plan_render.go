@@ -81,13 +81,13 @@ func (c *Cell) render(m *renderer) []Rendering {
 		c.add(yamltree.TooLong(c.configSpan(), ""))
 		return nil
 	}
-	canCheck := len(c.diags) == 0 && !c.Image.Converts()
+	canCheck := !hasError(c.diags) && !c.Image.Converts()
 	out := make([]Rendering, len(c.Outputs))
 	for i, o := range c.Outputs {
 		before := len(c.diags)
 		out[i] = c.renderOutput(o, merged.Get("config"), m)
 		isNew := i == 0 || out[i-1].Config != out[i].Config
-		if canCheck && len(c.diags) == before && isNew {
+		if canCheck && !hasError(c.diags[before:]) && isNew {
 			c.runChecks(out[i])
 		}
 	}
@@ -103,6 +103,7 @@ func (c *Cell) renderOutput(o Output, config *yamltree.Node, m *renderer) Render
 	fill := func(name string) *yamltree.Node { return c.fill(sections.Get(name), name, c.withoutInputs(names)) }
 	c.add(names.CheckParams()...)
 	config = c.fill(config, "config", names)
+	c.add(names.Warnings()...)
 	if config == nil || config.Kind != yamltree.Map {
 		config = yamltree.NewMap(nil, source.Span{})
 	}

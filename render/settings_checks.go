@@ -2,12 +2,8 @@ package render
 
 import (
 	"errors"
-	"regexp"
-	"regexp/syntax"
 	"slices"
-	"strings"
 
-	"tailor/directives"
 	"tailor/internal/checks"
 	"tailor/internal/diag"
 	"tailor/internal/source"
@@ -18,8 +14,7 @@ var (
 	checksKeys = keySpec{
 		where: "`checks`", names: []string{"imageCustomizer", "require", "unique", "refs", "values", "files", "schema"},
 	}
-	refKeys   = keySpec{where: "`refs`", names: []string{"from", "to"}}
-	valueKeys = keySpec{where: "`values`", names: []string{"at", "match", "oneOf", "notEmpty"}}
+	refKeys = keySpec{where: "`refs`", names: []string{"from", "to"}}
 )
 
 // checks decodes `checks:` in root, which is tailor.yaml or an image definition. files are the patterns of
@@ -35,8 +30,8 @@ func (f *faults) checks(root *yamltree.Node) (rules []*checks.Rule, files []yaml
 		fileRules,
 		f.patternRules(n, "require", checks.Require),
 		f.patternRules(n, "unique", checks.Unique),
-		f.listRules(n, "refs", refKeys, "write `- { from: PATTERN, to: [PATTERN] }`", f.refsTest),
-		f.listRules(n, "values", valueKeys, "write `- { at: PATTERN, match: REGEXP }`", f.valuesTest),
+		f.listRules(n, "refs", refKeys, []string{"to"}, "write `- { from: PATTERN, to: [PATTERN] }`", f.refsRule),
+		f.listRules(n, "values", valueKeys, valueConditions, "write `- { at: PATTERN, match: REGEXP }`", f.valuesRule),
 		f.schemaRules(n.Get("schema")),
 	), files
 }
@@ -66,23 +61,23 @@ func (f *faults) patternRules(n *yamltree.Node, key string, test checks.Test) []
 }
 
 // listRules decodes the list of maps at key in n into one rule for each map. k has the allowed keys, of which the first
-// holds the pattern. decodeTest builds the test from the other keys, or returns nil if they are missing.
+// holds the pattern. decode builds the rule from the other keys, and leaves its Test nil if none of conditions is set.
 func (f *faults) listRules(
-	n *yamltree.Node, key string, k keySpec, help string, decodeTest func(*yamltree.Node) checks.Test,
+	n *yamltree.Node, key string, k keySpec, conditions []string, help string, decode func(*yamltree.Node) *checks.Rule,
 ) []*checks.Rule {
 	var rules []*checks.Rule
 	what := "an item of `" + key + "`"
 	for _, item := range f.mapList(n, key, what, help) {
 		before := len(f.diags)
 		f.checkKeys(item, key, k)
-		rule := &checks.Rule{Test: decodeTest(item)}
+		rule := decode(item)
 		rule.At, rule.Span = f.patternAt(CodeCheckPattern, item, k.names[0])
 		switch {
 		case len(f.diags) > before:
 		case rule.At == nil:
 			f.fail(CodeMissingKey, item, what+" needs `"+k.names[0]+"`", help)
 		case rule.Test == nil:
-			f.fail(CodeMissingKey, item, what+" needs "+diag.Either(k.names[1:]), help)
+			f.fail(CodeMissingKey, item, what+" needs "+diag.Either(conditions), help)
 		default:
 			rules = append(rules, rule)
 		}
@@ -90,43 +85,12 @@ func (f *faults) listRules(
 	return rules
 }
 
-// refsTest returns the test for an item of `checks.refs`, or nil if it has no valid `to`.
-func (f *faults) refsTest(item *yamltree.Node) checks.Test {
+// refsRule decodes an item of `checks.refs`, except for its pattern. The Test is nil if it has no valid `to`.
+func (f *faults) refsRule(item *yamltree.Node) *checks.Rule {
 	if to := f.patternRules(item, "to", nil); len(to) > 0 {
-		return checks.Refs(to)
+		return &checks.Rule{Test: checks.Refs(to)}
 	}
-	return nil
-}
-
-// valuesTest returns the test for an item of `checks.values`, or nil if it sets no condition.
-func (f *faults) valuesTest(item *yamltree.Node) checks.Test {
-	v := checks.Values{Match: f.matchRegexp(item), NotEmpty: f.getBool(item, "notEmpty")}
-	if n := item.Get("oneOf"); len(f.stringList(n, "oneOf")) > 0 {
-		v.OneOf = n.Items
-	}
-	if v.Match == nil && v.OneOf == nil && !v.NotEmpty {
-		return nil
-	}
-	return v.Test
-}
-
-// matchRegexp reads the regular expression of `match`. It returns nil if it is missing or wrong.
-func (f *faults) matchRegexp(item *yamltree.Node) *regexp.Regexp {
-	n := f.get(item, "match", yamltree.Scalar)
-	if n == nil {
-		return nil
-	}
-	re, err := regexp.Compile(n.Value)
-	if bad, ok := errors.AsType[*syntax.Error](err); ok {
-		help := "write `\\` before a special character to match it, as in `\\(`"
-		if bad.Code == syntax.ErrInvalidPerlOp {
-			help = "tailor uses Go's regular expressions, which have no look-ahead or look-behind; write two rules instead"
-		}
-		start := strings.Index(n.Value, bad.Expr)
-		at := subSpan(scalarArg(n), start, start+len(bad.Expr))
-		f.failAt(CodeCheckPattern, at, "invalid regular expression: "+string(bad.Code), help)
-	}
-	return re
+	return &checks.Rule{}
 }
 
 // parsePattern parses t as a pattern for paths in a config. If t is invalid, it adds an error with code and returns
@@ -156,57 +120,4 @@ func subSpan(t Arg, start, end int) source.Span {
 		return t.Span
 	}
 	return t.Part(start, end)
-}
-
-// runChecks runs the checks of the workspace and of the image on a rendered config.
-func (c *Cell) runChecks(r Rendering) {
-	config := checks.Config{Tree: r.Config, Home: c.configSpan(), Reason: c.Reason, Unset: c.lastUnsetAt}
-	c.add(config.Check(c.Image.w.Context(), slices.Concat(c.Image.w.checks, c.Image.checks)...)...)
-}
-
-// configSpan returns the span that errors about the whole config point to: the first `config:` key in the layers, else
-// the start of the image definition.
-func (c *Cell) configSpan() source.Span {
-	for _, l := range c.Layers {
-		if l.parts[configPhase].Root != nil {
-			return l.parts[configPhase].Root.Entries[0].Key.Span
-		}
-	}
-	image := c.Image.node
-	if at := image.Index("config"); at >= 0 {
-		return image.Entries[at].Key.Span
-	}
-	return headSpan(image)
-}
-
-// lastUnsetAt returns the `$unset` at the config path steps in the last layer that has one, or nil.
-func (c *Cell) lastUnsetAt(steps yamltree.Path) *yamltree.Node {
-	for _, l := range slices.Backward(c.Layers) {
-		n := l.parts[configPhase].Root.Get("config").At(steps)
-		if n != nil && directives.IsUnset(n) {
-			return n
-		}
-	}
-	return nil
-}
-
-// IdleChecks returns warnings for rules of `checks:` that matched nothing. It considers a rule only if all configs that
-// the rule applies to were rendered.
-func (plan *Plan) IdleChecks() []diag.Diagnostic {
-	if plan.Partial {
-		return nil
-	}
-	all := true
-	var out []diag.Diagnostic
-	for _, img := range plan.w.Images {
-		whole := plan.evaluated[img] != nil && len(plan.skipped[img]) == 0
-		all = all && whole
-		if whole && !img.Converts() {
-			out = append(out, checks.Idle(img.checks)...)
-		}
-	}
-	if all {
-		out = append(out, checks.Idle(plan.w.checks)...)
-	}
-	return out
 }

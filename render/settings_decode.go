@@ -1,6 +1,7 @@
 package render
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -65,6 +66,7 @@ type keySpec struct {
 	where string // names the map in messages, such as "a fragment"
 	names []string
 	moved map[string]string // for a misplaced key, where it belongs instead
+	help  string            // if set, the help for every unknown key
 }
 
 // hasTypoOf reports whether the map n has an unknown key that is probably a misspelling of one of intended.
@@ -88,7 +90,7 @@ func (f *faults) checkKeys(n *yamltree.Node, name string, k keySpec) *yamltree.N
 		if slices.Contains(k.names, key) {
 			continue
 		}
-		f.failAt(CodeUnknownKey, e.Key.Span, "unknown key `"+key+"` in "+k.where, k.unknownKeyHelp(e))
+		f.failAt(CodeUnknownKey, e.Key.Span, "unknown key `"+key+"` in "+k.where, cmp.Or(k.help, k.unknownKeyHelp(e)))
 	}
 	return n
 }

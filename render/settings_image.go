@@ -252,15 +252,21 @@ func (f *faults) selectorList(n *yamltree.Node, key string) []matrix.Selector {
 	items := f.mapList(n, key, "a selector", "write `- { axis: value }`")
 	out := make([]matrix.Selector, len(items))
 	for i, item := range items {
-		for _, e := range item.Entries {
-			var values []Arg
-			if !e.Value.IsNull() { // the matrix reports an axis without values
-				values = f.stringOrList(e.Value, e.Key.Name)
-			}
-			out[i] = append(out[i], matrix.NewAxis(keyArg(e.Key), values...))
-		}
+		out[i] = f.selector(item)
 	}
 	return out
+}
+
+// selector decodes a map from axes to a value or a list of values.
+func (f *faults) selector(n *yamltree.Node) (selector matrix.Selector) {
+	for _, e := range n.Entries {
+		var values []Arg
+		if !e.Value.IsNull() { // the matrix reports an axis without values
+			values = f.stringOrList(e.Value, e.Key.Name)
+		}
+		selector = append(selector, matrix.NewAxis(keyArg(e.Key), values...))
+	}
+	return selector
 }
 
 // Warnings returns the warnings about the selectors of the image.

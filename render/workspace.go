@@ -6,10 +6,12 @@ import (
 	"path/filepath"
 	"runtime"
 	"slices"
+	"sync"
 
 	"tailor/directives"
 	"tailor/fragments"
 	"tailor/internal/checks"
+	"tailor/internal/contents"
 	"tailor/internal/diag"
 	"tailor/internal/view"
 	"tailor/internal/work"
@@ -48,6 +50,8 @@ type Workspace struct {
 	slots        map[string]*yamltree.Node              // baseImages by name
 	fileIndex    *fileNameIndex                         // nil until it is needed
 	reopen       func(*diag.Report) (*Workspace, error) // opens a second copy with the same options
+	contents     func() *contents.Reader                // newContentsReader, called once
+	unchecked    *Workspace                             // the copy that contents has opened, or nil
 }
 
 // Open reads tailor.yaml and all image definitions, and finds the fragments. Faults go to the report; the workspace has
@@ -124,6 +128,7 @@ func open(ctx context.Context, place Place, o OpenOptions, report *diag.Report) 
 		ctx: ctx, files: f, view: v, dir: place.Dir, marker: place.Marker, report: cmp.Or(report, &diag.Report{}),
 	}
 	w.reopen = func(report *diag.Report) (*Workspace, error) { return open(ctx, place, o, report) }
+	w.contents = sync.OnceValue(w.newContentsReader)
 	if place.Standalone {
 		w.openImage(place.Marker, ".")
 	} else {
@@ -186,7 +191,12 @@ func (w *Workspace) checkNames() {
 func (i *Image) nameArg() Arg { return scalarArg(i.node.Get("name")) }
 
 // Close releases the root directory.
-func (w *Workspace) Close() { _ = w.root.Close() }
+func (w *Workspace) Close() {
+	_ = w.root.Close()
+	if w.unchecked != nil {
+		w.unchecked.Close()
+	}
+}
 
 // Report returns the report that gets the faults of the workspace.
 func (w *Workspace) Report() *diag.Report { return w.report }

@@ -264,24 +264,26 @@ selectors:
 
 selectorList:
   type: [array, "null"]
-  items:
-    type: object
-    propertyNames: { $ref: "#/definitions/axisName" }
-    properties:
-      arch:
-        description: An architecture, or a list of them.
-        anyOf:
-          - enum: [amd64, arm64]
-          - type: array
-            minItems: 1
-            items: { enum: [amd64, arm64] }
-    additionalProperties:
-      description: A value of the axis, or a list of values. An axis that is left out matches anything.
-      type: [string, number, boolean, array]
-      pattern: "^[A-Za-z0-9][A-Za-z0-9.-]*$"
-      minimum: 0
-      minItems: 1
-      items: { $ref: "#/definitions/word" }
+  items: { $ref: "#/definitions/selector" }
+
+selector:
+  type: object
+  propertyNames: { $ref: "#/definitions/axisName" }
+  properties:
+    arch:
+      description: An architecture, or a list of them.
+      anyOf:
+        - enum: [amd64, arm64]
+        - type: array
+          minItems: 1
+          items: { enum: [amd64, arm64] }
+  additionalProperties:
+    description: A value of the axis, or a list of values. An axis that is left out matches anything.
+    type: [string, number, boolean, array]
+    pattern: "^[A-Za-z0-9][A-Za-z0-9.-]*$"
+    minimum: 0
+    minItems: 1
+    items: { $ref: "#/definitions/word" }
 
 base:
   description: "What the image is made from: one of path, oci, azureLinux, ref, image and cell. It may be absent."
@@ -497,7 +499,13 @@ checks:
         type: object
         additionalProperties: false
         required: [at]
-        anyOf: [{ required: [match] }, { required: [oneOf] }, { required: [notEmpty] }]
+        anyOf:
+          - required: [match]
+          - required: [oneOf]
+          - required: [notEmpty]
+          - required: [noneOf]
+          - required: [notMatch]
+          - required: [required]
         properties:
           at:
             description: A pattern; every value there is checked.
@@ -511,6 +519,24 @@ checks:
           notEmpty:
             description: "`true` refuses null, an empty text, an empty list and an empty map."
             type: [boolean, "null"]
+          noneOf:
+            description: The values that are forbidden, also in package lists, source files and base configs.
+            allOf: [{ $ref: "#/definitions/texts" }]
+          notMatch:
+            description: A regular expression that must match nowhere, also not in package lists, source files and base configs.
+            allOf: [{ $ref: "#/definitions/text" }]
+          required:
+            description: "`true` refuses a config that has no value there."
+            type: [boolean, "null"]
+          where:
+            description: "The cells that the rule applies to, such as `{ env: prod }`; all when it is missing."
+            anyOf:
+              - { $ref: "#/definitions/selector" }
+              - { $ref: "#/definitions/selectorList" }
+              - { $ref: "#/definitions/selectors" }
+          message:
+            description: Your explanation of the rule, which its errors show.
+            allOf: [{ $ref: "#/definitions/text" }]
 
 warnings:
   description: "Codes of warnings to silence, `CODE: off`."

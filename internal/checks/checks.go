@@ -1,12 +1,12 @@
 // Package checks compares rendered configs with the rules under `checks:`.
 //
-// A [Rule] is a pattern and a [Test] of the values that the pattern matches: [Require], [Unique], [Refs], [Values.Test]
-// or [Fits]. [Config.Check] reports what breaks the rules, at the place that set the value:
+// A [Rule] is a pattern and a [Test] of the values that the pattern matches: [Require], [Unique], [Refs], [Forbid],
+// [Values.Test] or [Fits]. [Config.Check] reports what breaks the rules, at the place that set the value:
 //
 //	rule := &checks.Rule{At: pattern, Span: place, Test: checks.Unique}
 //	faults := checks.Config{Tree: config, Home: configKey}.Check(ctx, rule)
 //
-// The package does not depend on workspaces or cells. docs/reference/checks.md describes the rules.
+// The package does not depend on workspaces. docs/reference/checks.md describes the rules.
 package checks
 
 import (
@@ -15,6 +15,7 @@ import (
 	"sync/atomic"
 
 	"tailor/internal/configschema"
+	"tailor/internal/contents"
 	"tailor/internal/diag"
 	"tailor/internal/source"
 	"tailor/internal/yamltree"
@@ -34,6 +35,10 @@ const (
 	CodeValue diag.Code = "T0436"
 	// CodeTooMany says that the checks of a config stopped early, because they found too many faults.
 	CodeTooMany diag.Code = "T0437"
+	// CodeUnchecked warns of a file that a prohibition cannot read.
+	CodeUnchecked diag.Code = "T0438"
+	// CodeIdleWhere warns of a `where` that matches no cell, or has an unknown axis or value.
+	CodeIdleWhere diag.Code = "T0439"
 )
 
 // Rule is a rule of `checks:`. It may check configs concurrently.
@@ -41,16 +46,31 @@ type Rule struct {
 	At   yamltree.Path // the pattern, relative to `config`
 	Span source.Span   // of the pattern
 	Test Test
+	// Where is nil if the rule applies to all cells.
+	Where *Where
+	// Message is appended to the message of each error. It may be empty.
+	Message string
 	// File is the path of a schema as it is written, for a rule that has a schema instead of a pattern. The caller must
 	// load it into Schema before the first check.
 	File   string
 	Schema *configschema.Schema
 
+	applied atomic.Bool // some config was checked
 	matched atomic.Bool // the pattern matched in some config; Require and Fits always set it
 }
 
 // Test checks the values of a config that a rule matches.
 type Test func(c Config, r *Rule) []diag.Diagnostic
+
+// All returns a test that runs each of tests.
+func All(tests []Test) Test {
+	return func(c Config, r *Rule) (found []diag.Diagnostic) {
+		for _, test := range tests {
+			found = append(found, test(c, r)...)
+		}
+		return found
+	}
+}
 
 // Config is the config to check.
 type Config struct {
@@ -62,6 +82,8 @@ type Config struct {
 	Reason func(*yamltree.Node) string
 	// Unset returns the `$unset` that removed the value at a path, or nil.
 	Unset func(yamltree.Path) *yamltree.Node
+	// Pieces returns the config and all that it refers to, see [contents.Reader.Pieces].
+	Pieces func(isWanted func(yamltree.Path) bool) []contents.Piece
 }
 
 // maxFaults is the most faults that are reported for one config. A Test stops when it has found more.
@@ -70,25 +92,36 @@ const maxFaults = 100
 // Check applies rules in order and returns their faults, at most maxFaults and then one that says so. It starts no rule
 // after ctx is done.
 func (c Config) Check(ctx context.Context, rules ...*Rule) []diag.Diagnostic {
-	var found []diag.Diagnostic
+	var found, warnings []diag.Diagnostic
 	for _, r := range rules {
 		if ctx.Err() != nil {
 			break
 		}
-		if found = append(found, r.Test(c, r)...); len(found) > maxFaults {
+		r.applied.Store(true)
+		for _, d := range r.Test(c, r) {
+			if d.Severity == diag.Warning {
+				warnings = append(warnings, d)
+				continue
+			}
+			if r.Message != "" {
+				d.Message += ": " + r.Message
+			}
+			found = append(found, d)
+		}
+		if len(found) > maxFaults {
 			return append(found[:maxFaults], diag.New(CodeTooMany, c.Home,
 				"the checks of this config stopped after "+diag.Count(maxFaults, "problem"),
 				"fix the problems that are shown, and run tailor again"))
 		}
 	}
-	return found
+	return append(found, warnings...)
 }
 
-// Idle warns of rules whose patterns matched nothing in any config so far.
+// Idle warns of rules whose patterns matched nothing in any config so far. It skips those whose Where matched no cell.
 func Idle(rules []*Rule) []diag.Diagnostic {
 	var out []diag.Diagnostic
 	for _, r := range rules {
-		if !r.matched.Load() {
+		if !r.matched.Load() && (r.Where == nil || r.applied.Load()) {
 			d := diag.New(CodeIdle, r.Span, "this rule checks nothing: no config has a value at `"+r.At.String()+"`",
 				"correct the pattern, or remove the rule")
 			d.Severity = diag.Warning
@@ -106,13 +139,17 @@ func (r *Rule) eachMatch(c Config, visit func(path yamltree.Path, n *yamltree.No
 	})
 }
 
-// label returns a label at n, the value at path. It appends the condition under which n's file applies to text, as in
-// "first here (edition=pro)".
-func (c Config) label(path yamltree.Path, n *yamltree.Node, text string) diag.Label {
+// withReason appends the condition under which the file of n applies to text, as in "first here (edition=pro)".
+func (c Config) withReason(text string, n *yamltree.Node) string {
 	if why := c.Reason(n); why != "" {
-		text = strings.TrimSpace(text + " (" + why + ")")
+		return strings.TrimSpace(text + " (" + why + ")")
 	}
-	at := diag.Label{Span: c.Home, Text: text}
+	return text
+}
+
+// label returns a label at n, the value at path, with text and the reason why its file applies.
+func (c Config) label(path yamltree.Path, n *yamltree.Node, text string) diag.Label {
+	at := diag.Label{Span: c.Home, Text: c.withReason(text, n)}
 	if len(path) == 0 || n.Span.File == nil {
 		return at
 	}

@@ -36,6 +36,23 @@ func Require(c Config, r *Rule) []diag.Diagnostic {
 	return out
 }
 
+// RequireItems reports each empty list or map whose items the last step of the pattern would match.
+func RequireItems(c Config, r *Rule) (out []diag.Diagnostic) {
+	last := len(r.At) - 1
+	if last < 0 || r.At[last].Wild != yamltree.Any {
+		return nil
+	}
+	r.At[:last].Each(c.Tree, func(path yamltree.Path, n *yamltree.Node) {
+		if n.Size() == 1 && len(out) <= maxFaults {
+			d := c.nullFault(r, path, n)
+			d.Message = "`" + d.Path + "` has no items"
+			d.Help = "add at least one"
+			out = append(out, d)
+		}
+	})
+	return out
+}
+
 // containerKind returns the kind of value that s can step into: a list for an index, a map for a key. After `**`, which
 // also matches other kinds, only values of this kind must have the step.
 func containerKind(s yamltree.Step) yamltree.Kind {

@@ -87,6 +87,9 @@ func (b *builtinBuilder) defineText(t *ic.Type) *yamltree.Node {
 	} else if t.Syntax != nil {
 		choices = append(choices, typeSchema("string", yamledit.Entry("pattern", newString(t.Syntax.Pattern))))
 	}
+	if t.Syntax == ic.Mode { // it needs no quotes
+		choices = append(choices, typeSchema("integer"))
+	}
 	return combineSchemas("anyOf", choices)
 }
 

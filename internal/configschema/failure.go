@@ -14,10 +14,11 @@ import (
 
 // failure is one schema keyword that one value violates.
 type failure struct {
-	path      yamltree.Path
-	schemaURL string // of the subschema that has the keyword
-	kind      jsonschema.ErrorKind
-	choices   [][]failure // of `anyOf` and `oneOf`: why each alternative does not fit
+	path       yamltree.Path
+	schemaURL  string // of the subschema that has the keyword
+	kind       jsonschema.ErrorKind
+	choices    [][]failure // of `anyOf` and `oneOf`: why each alternative does not fit
+	references []string    // the URLs of the subschemas whose `$ref` led to schemaURL, the innermost first
 }
 
 // flattenFailures converts err, the library's tree of validation errors for the value n at path, to a flat list.
@@ -35,7 +36,9 @@ func flattenFailures(err error, n *yamltree.Node, path yamltree.Path) []failure 
 	}
 	var out []failure
 	switch k := e.ErrorKind.(type) {
-	case *kind.Schema, *kind.Group, *kind.Reference, *kind.AllOf:
+	case *kind.Reference:
+		return reachedFrom(e.SchemaURL, withoutFollowUps(slices.Concat(causes...)))
+	case *kind.Schema, *kind.Group, *kind.AllOf:
 		return withoutFollowUps(slices.Concat(causes...))
 	case *kind.AnyOf, *kind.OneOf:
 		return f.pickAlternative(causes)
@@ -60,6 +63,14 @@ func flattenFailures(err error, n *yamltree.Node, path yamltree.Path) []failure 
 		}
 	}
 	return []failure{f}
+}
+
+// reachedFrom adds schemaURL to the references of all failures, and returns them.
+func reachedFrom(schemaURL string, all []failure) []failure {
+	for i := range all {
+		all[i].references = append(all[i].references, schemaURL)
+	}
+	return all
 }
 
 // withoutFollowUps drops the failures of `unevaluatedProperties` and `unevaluatedItems` if there are other failures.

@@ -49,6 +49,9 @@ func (f *schemaFiles) violations(failures []failure, tree *yamltree.Node, limit 
 	out := make([]Violation, min(len(failures), limit))
 	for i := range out {
 		out[i] = f.violation(failures[i], tree.At(failures[i].path))
+		if text := f.description(failures[i]); text != "" {
+			out[i].Notes = append(out[i].Notes, "the schema says: "+text)
+		}
 		for _, choice := range failures[i].choices {
 			out[i].Notes = append(out[i].Notes, "for one of them, "+f.violations(choice, tree, 1)[0].Message(nil))
 		}

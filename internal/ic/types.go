@@ -51,6 +51,7 @@ type Syntax struct {
 // The syntaxes.
 var (
 	Size = &Syntax{"a size with the unit K, M, G or T", `^\d+[KMGT]$`}
+	Mode = &Syntax{"an octal number from 000 to 777, such as \"644\"", `^0*[0-7]{1,3}$`}
 	UUID = &Syntax{"a UUID", `^[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}$`}
 )
 

@@ -252,13 +252,18 @@ var typeKernelCommandLine = &Type{
 	},
 }
 
+var typeFilePermissions = &Type{
+	Name: "FilePermissions", Shape: Text,
+	Syntax: Mode,
+}
+
 var typeAdditionalFile = &Type{
 	Name: "AdditionalFile", Shape: Map,
 	Keys: []Key{
 		{Name: "destination", Type: anyText},
 		{Name: "source", Type: anyText},
 		{Name: "content", Type: anyText},
-		{Name: "permissions", Type: anyText},
+		{Name: "permissions", Type: typeFilePermissions},
 	},
 }
 
@@ -337,9 +342,9 @@ var typeDirConfig = &Type{
 	Keys: []Key{
 		{Name: "source", Type: anyText},
 		{Name: "destination", Type: anyText},
-		{Name: "newDirPermissions", Type: anyText},
-		{Name: "mergedDirPermissions", Type: anyText},
-		{Name: "childFilePermissions", Type: anyText},
+		{Name: "newDirPermissions", Type: typeFilePermissions},
+		{Name: "mergedDirPermissions", Type: typeFilePermissions},
+		{Name: "childFilePermissions", Type: typeFilePermissions},
 	},
 }
 

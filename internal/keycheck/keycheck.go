@@ -32,6 +32,18 @@ type Mistake struct {
 	Value *yamltree.Node
 }
 
+// IsFileMode reports whether the mistake is about the permissions of a file. The schema of Image Customizer allows more
+// of these than the program does.
+func (m Mistake) IsFileMode() bool {
+	t := ic.Config
+	for _, step := range m.At {
+		if step.Index < 0 {
+			t = t.Element().Get(step.Key)
+		}
+	}
+	return t != nil && t.Syntax == ic.Mode
+}
+
 // Checker checks the configs of one image. It is not safe for concurrent use.
 type Checker struct {
 	// Strict also reports unknown keys and values that resemble no known one.

@@ -3,6 +3,7 @@ package keycheck
 import (
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 
@@ -16,6 +17,7 @@ import (
 var syntaxPatterns = sync.OnceValue(func() map[*ic.Syntax]*regexp.Regexp {
 	return map[*ic.Syntax]*regexp.Regexp{
 		ic.Size: regexp.MustCompile(ic.Size.Pattern), ic.UUID: regexp.MustCompile(ic.UUID.Pattern),
+		ic.Mode: regexp.MustCompile(ic.Mode.Pattern),
 	}
 })
 
@@ -26,9 +28,9 @@ var foreignSize = sync.OnceValue(func() *regexp.Regexp {
 })
 
 // isAllowed reports whether the type t allows the value n, which must have t's shape. Null and an empty string select
-// the default, and are always allowed.
+// the default, except that a file mode cannot be empty.
 func isAllowed(n *yamltree.Node, t *ic.Type) bool {
-	if t.Values == nil && t.Syntax == nil || n.Value == "" || n.IsNull() {
+	if t.Values == nil && t.Syntax == nil || n.Value == "" && t.Syntax != ic.Mode || n.IsNull() {
 		return true
 	}
 	return slices.Contains(t.Values, n.Value) || t.Syntax != nil && syntaxPatterns()[t.Syntax].MatchString(n.Value)
@@ -49,6 +51,10 @@ func (c *Checker) wrongValue(n *yamltree.Node, t *ic.Type) {
 		size = foreignSize().FindStringSubmatch(n.Value)
 	}
 	switch {
+	case t.Syntax == ic.Mode:
+		if mode, err := strconv.ParseUint(n.Value, 8, 12); err == nil && mode > 0o777 {
+			d.Help = "it cannot set the setuid, setgid or sticky bit; run `chmod` in a script for those"
+		}
 	case len(size) > 0 && size[2] != "":
 		d.Help = "write a whole number, with a smaller unit if needed: `1536M` for 1.5 GiB"
 	case len(size) > 0:

@@ -30,7 +30,8 @@ func (l *Linter) checkKeys(r render.Rendering) {
 	for _, m := range c.Check(r.Config) {
 		// Warnings are reported only if all configs pass their schemas, so a schema that defines this path has accepted
 		// the key or value.
-		if hasKey, hasValues := img.SchemaDefines(m.At); hasValues || hasKey && m.Code != keycheck.CodeValue {
+		hasKey, hasValues := img.SchemaDefines(m.At)
+		if hasValues && !m.IsFileMode() || hasKey && m.Code != keycheck.CodeValue {
 			continue
 		}
 		if m.Code != keycheck.CodeKey {

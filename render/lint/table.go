@@ -131,7 +131,7 @@ func sourceLints() []lint {
 		},
 		// Add new lints above this line: the next lint skips the files that already have a warning.
 		{codes: codes(render.CodeIdleConfig), doc: "a fragment that changes nothing", finish: (*Linter).idleConfigs},
-		{codes: codes(checks.CodeIdle), doc: "a check of no value", finish: (*Linter).idleChecks},
+		{codes: codes(checks.CodeIdle, checks.CodeIdleWhere), doc: "a check of no value", finish: (*Linter).idleChecks},
 		{codes: codes(render.CodeNotIncluded), doc: "a file that nothing includes", finish: (*Linter).notIncluded},
 	}
 }

@@ -34,10 +34,10 @@ func accepts(typ reflect.Type, yaml string) bool {
 	return !ok || validator.IsValid() == nil
 }
 
-// acceptsAnyText reports whether a type takes free text, or text with a syntax that tailor does not check: a path, a
-// date, or a file mode.
+// acceptsAnyText reports whether a type takes free text, or text with a syntax that tailor does not check: a path or a
+// date.
 func acceptsAnyText(typ reflect.Type) bool {
-	samples := []string{`"nonsense"`, `"/a/path"`, `"2020-01-01"`, `"644"`}
+	samples := []string{`"nonsense"`, `"/a/path"`, `"2020-01-01"`}
 	return slices.ContainsFunc(samples, func(sample string) bool { return accepts(typ, sample) })
 }
 
@@ -48,6 +48,8 @@ func syntaxOf(typ reflect.Type) string {
 		return "Size"
 	case accepts(typ, "0fc63daf-8483-4772-8e79-3d69d8477de4"):
 		return "UUID"
+	case accepts(typ, `"644"`):
+		return "Mode"
 	}
 	return ""
 }

@@ -67,7 +67,14 @@ var layers = []layer{
 		"internal/keycheck", withTrees("directives", "internal/ic", "internal/template", "internal/yamledit"),
 		"compares one config with the keys of Image Customizer",
 	},
-	{"internal/checks", withTrees("internal/configschema", "directives"), "holds a config to rules and knows no cell"},
+	{
+		"internal/contents", withTrees("internal/ic", "internal/relpath", "internal/view", "internal/yamledit"),
+		"reads what a config refers to and knows no cell",
+	},
+	{
+		"internal/checks", withTrees("internal/configschema", "internal/contents", "internal/ic", "directives", "matrix"),
+		"holds a config to rules and knows no workspace",
+	},
 	{"render", tasks(""), "plans and renders, and knows no task"},
 
 	{"render/bundle", tasks(""), "finds the inputs of images"},

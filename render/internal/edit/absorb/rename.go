@@ -15,6 +15,7 @@ import (
 	"tailor/matrix"
 	"tailor/render"
 	"tailor/render/bundle"
+	"tailor/render/internal/edit/axes"
 	"tailor/render/internal/edit/changeset"
 	"tailor/render/internal/edit/prove"
 )
@@ -56,6 +57,13 @@ type renaming struct {
 	printed map[string]bool // the paths whose change was printed
 }
 
+// renamer returns the editor for one of n.images.
+func (n *renaming) renamer(image string) axes.Editor {
+	e := n.editor(image)
+	e.RenamedToo = n.images
+	return e
+}
+
 // renameAxis renames the axis, also in the images that are paired by it.
 func (n *renaming) renameAxis(ctx context.Context) error {
 	cells, err := prove.Cells(ctx, n.set)
@@ -65,7 +73,7 @@ func (n *renaming) renameAxis(ctx context.Context) error {
 	n.addChildren(cells)
 	err = n.renamePins(cells)
 	for i := 0; i < len(n.images) && err == nil; i++ {
-		err = n.editor(n.images[i]).RenameAxis(n.old.Axis, n.name)
+		err = n.renamer(n.images[i]).RenameAxis(n.old.Axis, n.name)
 	}
 	return err
 }
@@ -119,7 +127,7 @@ func (n *renaming) renameInSources(cells []bundle.Config, goals map[string]prove
 	}
 	var err error
 	for i := 0; i < len(n.images) && err == nil; i++ {
-		err = n.editor(n.images[i]).RenameValue(n.old.Axis, n.old.Value, n.name)
+		err = n.renamer(n.images[i]).RenameValue(n.old.Axis, n.old.Value, n.name)
 	}
 	return err
 }

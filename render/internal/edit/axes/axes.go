@@ -23,6 +23,8 @@ type Editor struct {
 	// Workspace was opened from Set, and has no errors.
 	Workspace *render.Workspace
 	Image     *render.Image
+	// RenamedToo are the names of the images in which the caller makes the same rename.
+	RenamedToo []string
 }
 
 // Definition returns the path of the definition of the image in its file. It is empty unless the image is inline.
@@ -54,10 +56,13 @@ func (e Editor) RenameValue(axis, old, name string) error {
 		}
 		return yamledit.InPlaceOf(n, Word(name))
 	}
-	err := e.EditDefinition(eachPins(func(pins *yamltree.Node) *yamltree.Node {
+	inPins := func(pins *yamltree.Node) *yamltree.Node {
 		return yamledit.With(pins, yamledit.Keys(axis), yamledit.Transform(pins.Get(axis), inText))
-	}))
-	if err != nil {
+	}
+	if err := e.EditDefinition(eachPins(inPins)); err != nil {
+		return err
+	}
+	if err := e.renameInRules(matrix.Pair{Axis: axis, Value: old}, inPins); err != nil {
 		return err
 	}
 	if err := e.renameFragments(rename); err != nil {
@@ -73,6 +78,9 @@ func (e Editor) RenameAxis(old, name string) error {
 	}
 	inPins := func(pins *yamltree.Node) *yamltree.Node { return yamledit.WithKey(pins, old, name) }
 	if err := e.EditDefinition(eachPins(inPins)); err != nil {
+		return err
+	}
+	if err := e.renameInRules(matrix.Pair{Axis: old}, inPins); err != nil {
 		return err
 	}
 	return e.renameFragments(func(a matrix.Axis) matrix.Axis {
