@@ -25,6 +25,8 @@ func (s *run) explain(ctx context.Context) error {
 		return p.Configs(s.colorOut(), e.Cells, e.Renderings)
 	case s.isOn("blame"):
 		return p.Blame(s.colorOut(), e.Renderings)
+	case e.Searches != nil:
+		return p.Searches(s.screenOut(), e.Searches)
 	case e.Path.Value != "":
 		_, err := p.Paths(s.screenOut(), e.Renderings, e.Steps)
 		return err

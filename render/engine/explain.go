@@ -20,7 +20,8 @@ const codeNoPath diag.Code = "T0620"
 
 // ExplainOptions are the options of [Explain].
 type ExplainOptions struct {
-	// Path names a value, such as `os.hostname`. It may also be the last of [Options.Names].
+	// Path names a value, such as `os.hostname`. It may also be the last of [Options.Names], where a word that
+	// is no path is searched among the values.
 	Path render.Arg
 	// Configs renders the configs also without a Path.
 	Configs bool
@@ -35,6 +36,8 @@ type Explanation struct {
 	// Path is the path as it was given, and Steps lead to it from the top of a config.
 	Path  render.Arg
 	Steps yamltree.Path
+	// Searches are set if Path is no path, but a word that some values contain.
+	Searches []*explain.Search
 	// Printer prints all of this, with paths from the current directory.
 	Printer explain.Printer
 }
@@ -74,7 +77,7 @@ func (r *run) explain(x ExplainOptions) (*Explanation, error) {
 	}
 	work.Begin(r.ctx, "explaining")
 	if hasPath {
-		r.resolvePath(e)
+		r.resolvePath(e, x.Path.Value == "")
 	}
 	if err := r.stopIfFailed(); err != nil {
 		return nil, err
@@ -96,21 +99,33 @@ func (r *run) takePathArgument() (path render.Arg) {
 	return path
 }
 
-// resolvePath parses e.Path into e.Steps. It may start with `config.`, as in messages. If no config has the path,
-// resolvePath reports that and suggests another one.
-func (r *run) resolvePath(e *Explanation) {
+// resolvePath parses e.Path into e.Steps. It may start with `config.`, as in messages. If no config has the path, it
+// is searched as a word, provided that mayBeWord is true. If that finds nothing either, resolvePath reports an error.
+func (r *run) resolvePath(e *Explanation, mayBeWord bool) {
 	steps, err := yamltree.ParsePath(e.Path.Value)
+	e.Steps = steps.InConfig()
+	has := func(c render.Rendering) bool { return r.ctx.Err() != nil || e.Story(c) != nil }
+	if err == nil && slices.ContainsFunc(e.Renderings, has) {
+		return
+	}
+	if mayBeWord {
+		e.Printer.Parents = load.Parents(r.plan)
+		e.Searches = e.Printer.Search(r.workspace, e.Renderings, e.Path.Value)
+		if e.Searches != nil {
+			return
+		}
+	}
 	if bad, ok := errors.AsType[*yamltree.PathError](err); ok {
 		help := strings.Replace(bad.Help, "[*] for every item, ", "", 1) // explain takes no wildcards
 		r.usageError(e.Path.Part(bad.Start, bad.End), bad.Message, help)
 		return
 	}
-	steps = steps.InConfig()
-	e.Steps = steps
-	has := func(c render.Rendering) bool { return r.ctx.Err() != nil || e.Story(c) != nil }
-	if !slices.ContainsFunc(e.Renderings, has) {
-		full := append(yamltree.Path{}.Key("config"), steps...)
-		r.report.Add(diag.New(codeNoPath, e.Path.Span,
-			"no selected config has a value at `"+full.String()+"`", explain.Near(e.Renderings, steps)))
+	message := "no selected config has a value at `" + append(yamltree.Path{}.Key("config"), e.Steps...).String() + "`"
+	switch first := steps[0].Key; {
+	case first == "params":
+		message = "no selected cell has `" + steps.String() + "`"
+	case mayBeWord && first != "config" && !ic.IsSection(first):
+		message = "`" + e.Path.Value + "` is neither a path nor a value in the selected configs"
 	}
+	r.report.Add(diag.New(codeNoPath, e.Path.Span, message, explain.Near(e.Renderings, e.Steps)))
 }

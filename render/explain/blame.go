@@ -181,12 +181,18 @@ func (p Printer) blameValue(r render.Rendering, l Line) valueJSON {
 // Near returns the help for a path that none of the configs has: a similar path that exists, or else a pointer to
 // `--blame`.
 func Near(renderings []render.Rendering, steps yamltree.Path) string {
+	if len(renderings) == 0 {
+		return "select a cell that has a config"
+	}
+	if isParamPath(steps) {
+		return diag.SuggestOrList(steps[1:].String(), "param", renderings[0].Names().Params.Keys())
+	}
 	for _, r := range renderings {
 		if near := similarPath(r.Config, steps); near != nil {
 			return "did you mean `" + near.String() + "`?"
 		}
 	}
-	return "`tailor explain --blame` prints the whole config, with the source of every line"
+	return "`tailor explain " + renderings[0].Output.Slug + " --blame` prints the config with the source of every line"
 }
 
 // similarPath returns steps with its misspelled key corrected, or else the first path in config that ends in the same

@@ -59,8 +59,11 @@ func (p Printer) placesOf(spans []source.Span) []place {
 	return out
 }
 
-// configSection is the only section that is explained. All printed paths start with it.
-const configSection = "config"
+// The sections that are explained. Each printed path starts with one of them.
+const (
+	configSection = "config"
+	paramsSection = "params"
+)
 
 // pathOf formats steps as a path that starts with `config`, such as `config.os.hostname`.
 func pathOf(steps yamltree.Path) string {

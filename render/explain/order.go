@@ -158,7 +158,7 @@ func (o mergeOrder) text() string {
 // appendIncludeRows appends a row for each include in list, and indented rows for its own includes.
 func appendIncludeRows(rows [][]string, list []include, indent string) [][]string {
 	for _, in := range list {
-		rows = append(rows, []string{"", indent + "└─ " + in.directive + " " + in.Path})
+		rows = append(rows, []string{"", indent + "└─ " + in.directive + " " + diag.Clean(in.Path)})
 		rows = appendIncludeRows(rows, in.Includes, indent+"   ")
 	}
 	return rows

@@ -11,13 +11,13 @@ import (
 	"tailor/internal/yamltree"
 )
 
-// heading returns the first line of s, with the path and its cells, followed by an empty line.
-func (l layout) heading(s *Story) string {
-	cells := strings.Join(s.Cells, ", ")
-	if len(s.Cells) > 1 {
-		cells = diag.Count(len(s.Cells), "cell") + ": " + cells
+// heading returns a line with subject and the cells that it is about, followed by an empty line.
+func (l layout) heading(subject string, slugs []string) string {
+	cells := strings.Join(slugs, ", ")
+	if len(slugs) > 1 {
+		cells = diag.Count(len(slugs), "cell") + ": " + cells
 	}
-	return l.wrap(s.Path+"   in "+cells, "    ") + "\n\n"
+	return l.wrap(subject+"   in "+cells, "    ") + "\n\n"
 }
 
 // body returns the text of s below the heading: the table of events, the result and its details.

@@ -22,8 +22,14 @@ func layoutFor(w io.Writer) layout {
 	return layout{min(lineWidth, cmp.Or(screen.Of(w).Width, lineWidth))}
 }
 
-// formatTable aligns rows in columns and indents them. A row that is wider than l.width is folded.
+// formatTable aligns rows in columns and indents them. A row that is wider than l.width is folded. It escapes the
+// line breaks in rows, after which a CI service would read a user's text as a command.
 func (l layout) formatTable(indent string, rows [][]string) string {
+	for _, row := range rows {
+		for i, field := range row {
+			row[i] = diag.Clean(field)
+		}
+	}
 	var out strings.Builder
 	for i, line := range diag.Columns(rows, "  ") {
 		line = strings.TrimRight(indent+line, " ")
