@@ -19,8 +19,6 @@ type comparison struct {
 	counts   map[string]*Count    // by image
 	pairs    [][2]*Cell           // the cells that both sides have
 	renamed  map[string]bool      // the old slugs that a new cell is like
-
-	added, removed []Cells // without the cells of renamed images and values; nil if there are none of these
 }
 
 func newComparison(from, to Side) *comparison {

@@ -116,9 +116,7 @@ func Compare(from, to Side) *Result {
 	}
 	before, after := byImage(from.Cells), byImage(to.Cells)
 	c.result.Added, c.result.Removed = after.describe(added), before.describe(removed)
-	if left, come := c.renamedCells(removed, added); len(come) < len(added) {
-		c.added, c.removed = after.describe(come), before.describe(left)
-	}
+	c.renamedCells(removed, added)
 	return c.finish(after)
 }
 

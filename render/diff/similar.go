@@ -9,12 +9,12 @@ import (
 	"tailor/matrix"
 )
 
-// renamedCells finds the added cells that are removed ones under another name, compares them, and returns the rest of
-// both. Two cells may be one if they differ only in names that the other side does not have: of the image, or of axis
-// values. As in git, they are one if they have at least half of their content in common.
-func (c *comparison) renamedCells(removed, added []*Cell) (stillRemoved, stillAdded []*Cell) {
+// renamedCells finds the added cells that look like removed ones under another name, and compares them. Two cells may
+// be one if they differ only in names that the other side does not have: of the image, or of axis values. As in git,
+// they are taken for one if they have at least half of their content in common.
+func (c *comparison) renamedCells(removed, added []*Cell) {
 	if len(removed) == 0 || len(added) == 0 {
-		return removed, added
+		return
 	}
 	before, after := candidates(removed, c.to.Cells), candidates(added, c.from.Cells)
 	oldOf := map[string]Cell{}
@@ -25,7 +25,6 @@ func (c *comparison) renamedCells(removed, added []*Cell) (stillRemoved, stillAd
 	for _, cell := range added {
 		old, ok := oldOf[cell.Output.Slug]
 		if !ok {
-			stillAdded = append(stillAdded, cell)
 			continue
 		}
 		key := [3]string{cell.Cell.Image.Name, namesApart(old, *cell), namesApart(*cell, old)}
@@ -34,7 +33,6 @@ func (c *comparison) renamedCells(removed, added []*Cell) (stillRemoved, stillAd
 		}
 		known[key].add(c, old, *cell)
 	}
-	return slices.DeleteFunc(removed, func(old *Cell) bool { return c.renamed[old.Output.Slug] }), stillAdded
 }
 
 // candidates groups cells by their names, without those that the other side does not have. Cells without such a name
