@@ -143,7 +143,7 @@ func (c *checker) checkDirective(e yamltree.Entry, a valueContext) {
 	c.checkValue(e.Value, inner)
 	if v := unwrapOperand(e.Value); row.TakesList() && v.Kind != yamltree.List && len(c.faults) == before {
 		c.fail(faultAt(CodeDirectiveValue, v, "the value of `"+e.Key.Name+"` must be a list, not "+Shown(v),
-			offerList(e.Key.Name+": ", v)))
+			listOperandHelp(e.Key.Name, v)))
 	}
 }
 
@@ -239,7 +239,7 @@ func (c *checker) checkUse(n *yamltree.Node, use yamltree.Entry, a valueContext)
 			Labels: append([]diag.Label{at}, others...)})
 	}
 	if !c.allowUse {
-		fault("`$use` cannot be used here", "use it under `config`")
+		fault("`$use` cannot be used here", "use it under `config`; `base` and `outputs` can read a file with `$include`")
 		return
 	}
 	if i := slices.IndexFunc(n.Entries, isDirectiveKey); i >= 0 {
@@ -250,14 +250,18 @@ func (c *checker) checkUse(n *yamltree.Node, use yamltree.Entry, a valueContext)
 			diag.Label{Span: other.Span, Text: "this one"})
 	}
 	if a.marker != nil {
-		fault("`$use` cannot be inside `"+a.marker.Name+"`", "write `"+a.marker.Name+"` in the part instead",
-			diag.Label{Span: a.marker.Span})
+		fault("`$use` cannot be inside `"+a.marker.Name+"`",
+			"write `"+a.marker.Name+"` below the keys of the part instead", diag.Label{Span: a.marker.Span})
 	}
 	for i, e := range use.Value.Entries {
 		path := strings.Trim(e.Key.Span.Text(), `"'`)
 		if e.Value.Kind != yamltree.Map || IsDirective(e.Value) {
 			d := diag.New(CodePartShape, e.Key.Span, "the part `"+path+"` must be a map, not "+Shown(e.Value),
 				"make the top level of the part a map, or use `$include` as the value of a key")
+			if directive := wrappingDirective(e.Value); directive != "" {
+				d.Message = "`" + directive + "` cannot be at the top level of the part `" + path + "`"
+				d.Help = "write it below each key that it should apply to, as in `KEY: { " + directive + ": VALUE }`"
+			}
 			d.Labels = append(d.Labels, diag.Label{Span: e.Value.Span, Text: "the part"})
 			c.fail(d)
 			continue

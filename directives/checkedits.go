@@ -16,7 +16,7 @@ func (c *checker) checkMatch(e yamltree.Entry, a valueContext) {
 		c.report(CodeMisplacedMatch, e.Key.Span, "`$match` cannot be used here",
 			"use it as an item of `$remove`, or as `before` or `after` in `$insert`")
 	case body.Kind != yamltree.Map:
-		c.reportBadValue(body.Span, "the value of `$match` must be a map of plain entries, not "+Shown(body), help)
+		c.reportBadValue(body.Span, "the value of `$match` must be a map of plain entries, not "+shownOperand(body), help)
 	case len(body.Entries) == 0:
 		c.reportBadValue(body.Span, "the map of `$match` is empty", help)
 	case body.Has(yamltree.HasDirective):
@@ -34,7 +34,7 @@ func (c *checker) checkEditFields(
 		KeyInsert: "$insert: { before: ITEM, items: [...] }"}[name]
 	before := len(c.faults)
 	if n.Kind != yamltree.Map {
-		c.reportBadValue(n.Span, "the value of `"+name+"` must be a map, not "+Shown(n), "write `"+example+"`")
+		c.reportBadValue(n.Span, "the value of `"+name+"` must be a map, not "+shownOperand(n), "write `"+example+"`")
 		return nil, false
 	}
 	for _, e := range n.Entries {
@@ -55,7 +55,7 @@ func (c *checker) checkEditFields(
 	}
 	c.checkValue(items, valueContext{marker: a.marker, inList: true})
 	if list := unwrapOperand(items); list.Kind != yamltree.List && len(c.faults) == before {
-		c.reportBadValue(list.Span, "the `items` of `"+name+"` must be a list, not "+Shown(list), "write `items: [...]`")
+		c.reportBadValue(list.Span, "the `items` of `"+name+"` must be a list, not "+shownOperand(list), "write `items: [...]`")
 	}
 	return items, len(c.faults) == before
 }
@@ -69,18 +69,18 @@ func (c *checker) checkMerge(n *yamltree.Node, a valueContext) {
 	key, index := n.Get("key"), n.Get("index")
 	switch {
 	case key != nil && len(keyNames(key)) == 0:
-		c.reportBadValue(key.Span, "the `key` of `$merge` must be a name or a list of names, not "+Shown(key),
+		c.reportBadValue(key.Span, "the `key` of `$merge` must be a name or a list of names, not "+shownOperand(key),
 			"write `key: id`, or `key: [type, name]`")
 		return
 	case index != nil && parseIndex(index) < 0:
-		c.reportBadValue(index.Span, "the `index` of `$merge` must be a position, not "+Shown(index),
+		c.reportBadValue(index.Span, "the `index` of `$merge` must be a position, not "+shownOperand(index),
 			"write `index: 0` for the first item")
 		return
 	}
 	names := keyNames(key)
 	for _, item := range items.Items {
 		if item.Kind != yamltree.Map || IsDirective(item) {
-			c.fail(faultAt(CodeDirectiveValue, item, "an item of `$merge` must be a map, not "+Shown(item),
+			c.fail(faultAt(CodeDirectiveValue, item, "an item of `$merge` must be a map, not "+shownOperand(item),
 				"write the fields that change, or use `$append`"))
 		} else if _, ok := itemKey(item, names); !ok && key != nil && !key.Has(yamltree.HasUnresolved) {
 			c.fail(faultAt(CodeDirectiveValue, item, "this item needs a scalar value for "+diag.List(names),

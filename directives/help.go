@@ -30,7 +30,7 @@ func conflictHelp(at *pathState, from []Contribution) string {
 		return "list directives only work on lists; to remove a key from a map, write `KEY: $unset`, and to add one, " +
 			"write it directly"
 	case IsDirective(last.Node):
-		return "to replace the whole value, write `" + key + "{ $set: [...] }`"
+		return "list directives only work on lists; to replace the whole value, write `" + key + "{ $set: VALUE }`"
 	}
 	return overrideHelp(key, last, from[0].Kind())
 }
@@ -54,7 +54,7 @@ func overrideHelp(key string, last Contribution, inherited yamltree.Kind) string
 // [x] }`, `$unset` for `$delete`.
 func guessDirective(n *yamltree.Node) string {
 	if len(n.Entries) > 0 {
-		return lookupDirective(resolveSynonym("$" + n.Entries[0].Key.Name)).Name
+		return lookupDirective(meantDirective("$"+n.Entries[0].Key.Name, n.Entries[0].Value)).Name
 	}
 	if n.Value == "(( prune ))" || n.Value == KeyRemove || n.Value == KeyUnset { // a `$unset` is quoted if it gets here
 		return KeyUnset
@@ -73,6 +73,8 @@ func resolveSynonym(name string) string {
 		return KeySet
 	case "$delete", "$reset", "$prune":
 		return KeyUnset
+	case "$exclude":
+		return KeyRemove
 	case "$add", "$push":
 		return KeyAppend
 	case "$update", "$patch":
@@ -98,8 +100,6 @@ func unknownDirectiveHelp(e yamltree.Entry, directives []string) string {
 	switch name := e.Key.Name; {
 	case strings.HasPrefix(name, "${"):
 		return "`${...}` is only replaced in values, so write the literal key in a fragment for each axis value"
-	case name == "$delete" && e.Value.Kind == yamltree.List:
-		return "did you mean `$remove`?"
 	case name == KeyParams:
 		return "`$params` declares the params of a part, so move it to the top level of a file that you merge with `$use`"
 	case name == "$patch" && e.Value.Value == "delete":
@@ -107,7 +107,7 @@ func unknownDirectiveHelp(e yamltree.Entry, directives []string) string {
 	case name == "$patch" && e.Value.Value == "replace":
 		return "write `{ $set: VALUE }` to replace a value, or `{ $replace: [...] }` to replace a list"
 	default:
-		return diag.Suggest(resolveSynonym(name), directives,
+		return diag.Suggest(meantDirective(name, e.Value), directives,
 			cmp.Or(habit.KeyHelp(name), "the directives are "+diag.List(directives)))
 	}
 }
@@ -135,4 +135,40 @@ func onlyTrueHelp(directive string, v *yamltree.Node) string {
 		return "write `" + flowText(v) + ": $unset` to remove that key, or `$remove` for items of a list"
 	}
 	return "write `" + directive + ": true`, or remove the directive"
+}
+
+// wrappingDirective returns the name of the directive if n is one around a value, such as `$default`, and else "".
+func wrappingDirective(n *yamltree.Node) string {
+	if Body(n) == n {
+		return ""
+	}
+	return n.Entries[0].Key.Name
+}
+
+// shownOperand is [Shown] for a place where no directive is allowed. It names the directive and not the value in it,
+// which may well have the right shape.
+func shownOperand(n *yamltree.Node) string {
+	if name := wrappingDirective(n); name != "" {
+		return "the directive `" + name + "`"
+	}
+	return Shown(n)
+}
+
+// listOperandHelp returns the help for v, the value of a directive that takes a list.
+func listOperandHelp(directive string, v *yamltree.Node) string {
+	help := offerList(directive+": ", v)
+	if directive == KeyReplace {
+		help += "; to replace a value that is not a list, use `$set`"
+	}
+	return help
+}
+
+// meantDirective is resolveSynonym for a directive with a value. One that names items removes those, and not its key.
+func meantDirective(name string, value *yamltree.Node) string {
+	meant := resolveSynonym(name)
+	namesItems := len(value.Items) > 0 || value.Type == yamltree.String && value.Value != ""
+	if meant != name && meant == KeyUnset && namesItems {
+		return KeyRemove
+	}
+	return meant
 }

@@ -214,7 +214,7 @@ func (i *inclusion) includeFile(directive string, path, given *yamltree.Node, le
 	site := yamltree.NewScalar(path.Value, path.Type, path.Style, path.Span)
 	site.Via = via
 	if path.Kind != yamltree.Scalar || path.Type != yamltree.String || path.Value == "" {
-		i.fail(diag.New(CodeDirectiveValue, path.Span, "the value of `"+directive+"` must be a path, not "+Shown(path),
+		i.fail(diag.New(CodeDirectiveValue, path.Span, "the value of `"+directive+"` must be a path, not "+shownOperand(path),
 			"write `"+directive+": PATH`, relative to the directory of the image"))
 		return "", nil
 	}

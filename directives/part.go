@@ -79,7 +79,8 @@ func (i *inclusion) resolveParams(path, declared, given *yamltree.Node) (_ *yaml
 // value yet.
 func (i *inclusion) resolveParam(v *yamltree.Node) *yamltree.Node {
 	if v.Kind != yamltree.Scalar || v.Type == yamltree.Null || v.Value == KeyUnset {
-		i.fail(faultAt(CodeParamShape, v, "a param of a part cannot be "+Shown(v), "give it a string, a number or a boolean"))
+		i.fail(faultAt(CodeParamShape, v, "a param of a part cannot be "+shownOperand(v),
+			"give it a string, a number or a boolean"))
 		return nil
 	}
 	out := yamltree.NewScalar(v.Value, v.Type, v.Style, v.Span)

@@ -165,7 +165,8 @@ func (d *discovery) pathFor(words []string) string {
 			words = slices.Delete(words, i, i+1)
 		}
 	}
-	if axes == nil {
+	isCondition := func(word string) bool { return !strings.HasPrefix(word, dirPrefix) && !matrix.ValidName(word) }
+	if axes == nil || slices.ContainsFunc(words, isCondition) { // the path would lose it
 		return ""
 	}
 	return dirPrefix + strings.Join(axes, "+") + "/" + strings.Join(values, "+") + extension

@@ -124,11 +124,7 @@ func (p *parser) parseDir(name string) (axes []int, ok bool) {
 		start, end := len(dirPrefix)+at[0], len(dirPrefix)+at[1]
 		axis := name[start:end]
 		if !slices.Contains(known, axis) {
-			help := diag.Suggest(axis, []string{matrix.FeatureAxis}, diag.SuggestOrList(axis, "axis", known))
-			if axis == matrix.FeatureAxis {
-				help = "features cannot be combined with axes: write `by-feature/<name>.yaml`"
-			}
-			p.fail(CodeUnknownAxis, start, end, "unknown axis `"+axis+"`", help)
+			p.fail(CodeUnknownAxis, start, end, "unknown axis `"+axis+"`", unknownAxisHelp(axis, known))
 		}
 		axes = append(axes, slices.Index(known, axis))
 	}
@@ -149,6 +145,9 @@ func (p *parser) parseFile(name string, axes []int) *Fragment {
 			"rename it to `"+name[:end]+extension+"`; if that file exists, merge the two")
 	case len(axes) > 0:
 		terms := p.parseStem(stem, start, axes)
+		if len(p.faults) == 0 && hasOperator(stem) && !lacksValue(terms, axes) {
+			p.fail(CodeSpelling, start, end, "`"+stem+"` is not a list of values", valuesRule)
+		}
 		if len(p.faults) == 0 {
 			p.checkCanonical(name, terms, axes)
 		}
@@ -182,7 +181,7 @@ func (p *parser) parseStem(stem string, start int, axes []int) []term {
 		case t == nil:
 			axis := terms[expectedAxis].axis
 			p.fail(CodeUnknownValue, start+at[1]-len(value), start+at[1],
-				"axis `"+axis.Name+"` has no value `"+value+"`", diag.SuggestOrList(value, "value", axis.Values))
+				"axis `"+axis.Name+"` has no value `"+value+"`", unknownValueHelp(stem, value, axis))
 			continue
 		case len(t.listedValues()) == 0:
 			t.negated = negated
@@ -214,8 +213,11 @@ func (p *parser) checkCanonical(name string, terms []term, axes []int) {
 	canonical := canonicalPath(terms)
 	for _, axis := range axes {
 		if t := terms[axis]; len(t.listedValues()) == 0 {
-			p.fail(CodeNoValue, 0, len(name), "the path needs a value for axis `"+t.axis.Name+"`",
-				"add the value, or rename the file to `"+canonical+"`")
+			help := "add the value, or rename the file to `" + canonical + "`"
+			if hasOperator(strings.Trim(layout.Stem(path.Base(name)), "+*")) {
+				help = valuesRule
+			}
+			p.fail(CodeNoValue, 0, len(name), "the path needs a value for axis `"+t.axis.Name+"`", help)
 			return
 		}
 	}
@@ -235,4 +237,9 @@ func (p *parser) checkCanonical(name string, terms []term, axes []int) {
 				"name the values that the fragment should apply to, or remove the file")
 		}
 	}
+}
+
+// lacksValue reports whether the path has no value for one of the axes of its directory.
+func lacksValue(terms []term, axes []int) bool {
+	return slices.ContainsFunc(axes, func(axis int) bool { return len(terms[axis].listed) == 0 })
 }

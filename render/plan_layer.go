@@ -119,7 +119,7 @@ func (w *Workspace) loadLayers(img *Image) {
 
 // sharedParams makes a layer from the params of tailor.yaml. They are defaults, so an image can override them.
 func (f *faults) sharedParams(n *yamltree.Node, img *Image) *directives.Layer {
-	misplaced := directives.Check(n, false)
+	misplaced := checkDirectives("params", n)
 	f.add(misplaced...)
 	f.checkSection("params", n, img)
 	if len(misplaced) > 0 { // merging it would only give errors that follow from these
@@ -172,7 +172,7 @@ func (img *Image) newPart(l *Layer, phase int, c *Cell) *layerPart {
 		if slices.Contains(includableSections, name) {
 			doc, f.diags = img.includer.Include(e.Value, img.pathNames(name, c))
 		}
-		f.add(directives.Check(doc.Root, phase == configPhase)...)
+		f.add(checkDirectives(name, doc.Root)...)
 		if doc.Root != nil && !hasError(f.diags) {
 			f.checkSection(name, doc.Root, img)
 		}
@@ -192,25 +192,6 @@ func (img *Image) newPart(l *Layer, phase int, c *Cell) *layerPart {
 		p.Root = p.document
 	}
 	return p
-}
-
-// checkSection adds an error if n is of the wrong kind for the section name, and for each param with the name of an
-// axis of img.
-func (f *faults) checkSection(name string, n *yamltree.Node, img *Image) {
-	body := directives.Body(n)
-	if body == n && !n.IsUnresolved() && !directives.IsUnset(n) && !directives.IsDirective(n) {
-		f.expectKind(sectionKinds[name], n, name)
-	}
-	if name != "params" {
-		return
-	}
-	for _, e := range body.Entries {
-		if axis, ok := img.Matrix.Axis(e.Key.Name); ok {
-			f.failAt(CodeParamShadowsAxis, e.Key.Span, "the param `"+e.Key.Name+"` has the name of an axis",
-				"rename the param, because `${"+e.Key.Name+"}` is the value of the axis",
-				diag.Label{Span: axis.Span, Text: "the axis"})
-		}
-	}
 }
 
 // pathNames returns the names that the paths of includes in section may use, with their values in c unless c is nil.

@@ -10,9 +10,14 @@ import (
 	"tailor/internal/yamltree"
 )
 
+const inValuesRule = "an item of `values`, next to its `at`"
+
 var (
 	checksKeys = keySpec{
 		where: "`checks`", names: []string{"imageCustomizer", "require", "unique", "refs", "values", "files", "schema"},
+		moved: map[string]string{
+			"where": inValuesRule, "message": inValuesRule, "noneOf": inValuesRule, "notMatch": inValuesRule,
+		},
 	}
 	refKeys = keySpec{where: "`refs`", names: []string{"from", "to"}}
 )

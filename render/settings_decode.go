@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
+	"tailor/directives"
 	"tailor/internal/diag"
 	"tailor/internal/habit"
 	"tailor/internal/ic"
@@ -90,7 +90,7 @@ func (f *faults) checkKeys(n *yamltree.Node, name string, k keySpec) *yamltree.N
 		if slices.Contains(k.names, key) {
 			continue
 		}
-		f.failAt(CodeUnknownKey, e.Key.Span, "unknown key `"+key+"` in "+k.where, cmp.Or(k.help, k.unknownKeyHelp(e)))
+		f.failAt(CodeUnknownKey, e.Key.Span, "unknown key `"+key+"` in "+k.where, cmp.Or(k.help, k.directiveHelp(key), k.unknownKeyHelp(e)))
 	}
 	return n
 }
@@ -117,6 +117,16 @@ func (k keySpec) unknownKeyHelp(e yamltree.Entry) string {
 	return diag.Suggest(key, k.names, "the keys are "+diag.List(k.names))
 }
 
+// directiveHelp returns the help for a directive at the top of a definition or a fragment, and "" for any other key.
+func (k keySpec) directiveHelp(key string) string {
+	isKey := func(d directives.Directive) bool { return d.Name == key }
+	readsFile := key == directives.KeyUse || key == directives.KeyInclude // these have a help among the habits
+	if readsFile || !slices.Contains(k.names, "config") || !slices.ContainsFunc(directives.Table(), isKey) {
+		return ""
+	}
+	return "a directive cannot apply to a whole file; write `" + key + "` at each value that it should apply to"
+}
+
 // isIncludeOfCells reports whether e is an `include` with a list of maps, as in the matrix of a CI system.
 func isIncludeOfCells(e yamltree.Entry) bool {
 	return e.Key.Name == "include" && len(e.Value.Items) > 0 && e.Value.Items[0].Kind == yamltree.Map
@@ -127,7 +137,7 @@ func (k keySpec) otherToolHelp(key string) string {
 	h, _ := habit.Find(key, habit.Key)
 	isForImages := h.Ours != "" && !strings.HasPrefix(h.Ours, "params:")
 	switch {
-	case k.moved == nil:
+	case k.moved["config"] == "" && !slices.Contains(k.names, "config"): // it is not the top of a file
 		return ""
 	case k.moved["config"] != "" && isForImages && !strings.Contains(h.Says, "image.yaml"):
 		return "in image.yaml, " + habit.KeyHelp(key)
@@ -247,12 +257,18 @@ func (f *faults) mapList(n *yamltree.Node, key, what, help string) []*yamltree.N
 func (f *faults) getBool(n *yamltree.Node, key string) bool {
 	v := n.Get(key)
 	if !v.IsNull() && (v.Kind != yamltree.Scalar || v.Type != yamltree.Bool) {
-		got, meant := describeNode(v), !slices.Contains([]string{"false", "no", "off", "0"}, strings.ToLower(v.Value))
+		got := describeNode(v)
+		help := "write `true` or `false` directly; `" + key + "` takes no directive and no `${...}`"
+		switch strings.ToLower(v.Value) {
+		case "true", "yes", "y", "on", "1":
+			help = "write `" + key + ": true`"
+		case "false", "no", "n", "off", "0":
+			help = "write `" + key + ": false`"
+		}
 		if v.Kind == yamltree.Scalar && v.Type == yamltree.String {
 			got = "the string " + got
 		}
-		f.fail(CodeWrongShape, v, "`"+key+"` must be `true` or `false`, not "+got,
-			"write `"+key+": "+strconv.FormatBool(meant)+"`")
+		f.fail(CodeWrongShape, v, "`"+key+"` must be `true` or `false`, not "+got, help)
 	}
 	return isTrue(v)
 }

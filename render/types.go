@@ -21,6 +21,8 @@ type (
 	Label = diag.Label
 	// Printer says how diagnostics are printed. The zero value prints plain text.
 	Printer = diag.Printer
+	// Completer adds the flags of a user to the commands that a [Printer] suggests.
+	Completer = diag.Completer
 	// ErrorFormat is `text`, `short`, `json` or `github`.
 	ErrorFormat = diag.Format
 	// Span is a range of bytes in a file. The zero value means no position.

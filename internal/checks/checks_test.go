@@ -201,9 +201,9 @@ func TestValues(t *testing.T) {
 		{match, "a", "{a: [web1]}", "T0436 a (): `config.a` must be a single value, not a list" + collection},
 		{oneOf, "a[*]", "{a: [off, 'off', 1, \"2\"]}", ""},
 		{oneOf, "a[*]", "{a: [of, '1', 2, 01, ~]}", "T0436 of (): `config.a[*]` must be `off`, `1` or `'2'`, not `of`; did you mean `off`?\n" +
-			"T0436 '1' (): `config.a[*]` must be `off`, `1` or `'2'`, not `'1'`; did you mean `'2'`?\n" +
+			"T0436 '1' (): `config.a[*]` must be `off`, `1` or `'2'`, not `'1'`; \n" +
 			"T0436 2 (): `config.a[*]` must be `off`, `1` or `'2'`, not `2`; \n" +
-			"T0436 01 (): `config.a[*]` must be `off`, `1` or `'2'`, not `01`; did you mean `1`?\n" +
+			"T0436 01 (): `config.a[*]` must be `off`, `1` or `'2'`, not `01`; \n" +
 			"T0436 ~ (): `config.a[*]` must be `off`, `1` or `'2'`, not `~`; \n"},
 		{oneOf, "a", "{a: {b: off}}", "T0436 a (): `config.a` must be a single value, not a map" + collection},
 		{notEmpty, "a[*]", "{a: [x, 0, false, [1], {b: ~}]}", ""},

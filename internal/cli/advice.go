@@ -33,7 +33,7 @@ func (s *run) printFixSteps(r *engine.Rendered, foreign int) {
 		if foreign > 0 {
 			also = ", and overwrites " + diag.Count(foreign, "file") + " that tailor did not write"
 		}
-		s.printNote("`" + s.fixCommand(foreign > 0) + "` brings it up to date" + also)
+		s.printNote(s.fixCommand(foreign > 0) + " brings it up to date" + also)
 		return
 	}
 	s.printStep("merge conflict", conflicted, "resolve the conflict, and run this command again")
@@ -41,7 +41,7 @@ func (s *run) printFixSteps(r *engine.Rendered, foreign int) {
 	s.printStep("edited", filesByState[output.FileEdited], "run "+absorb+" to apply the edits to the sources")
 	s.printStep("edited and out of date", filesByState[output.BothChanged], "run "+absorb+" to merge both changes")
 	outdated := slices.Concat(filesByState[output.SourcesChanged], deleted, filesByState[output.NeverExported])
-	s.printStep("out of date", outdated, "after that, run `"+s.fixCommand(false)+"`")
+	s.printStep("out of date", outdated, "after that, run "+s.fixCommand(false))
 }
 
 // printQuestions prints each case in which the user must choose between an exported config and its sources, with a
@@ -59,7 +59,7 @@ func (s *run) printQuestions(r *engine.Rendered) bool {
 		all := files[d.Question]
 		forSources := s.commandForExport("export", append([]string{"--force"}, all...)...)
 		if d.State == output.NoCell {
-			forSources = shell.Join(append([]string{"rm"}, all...))
+			forSources = shell.JoinForPrompt(append([]string{"rm"}, all...))
 		}
 		subject := "config"
 		if d.Text == nil {
@@ -92,19 +92,13 @@ func (s *run) commandForExport(command string, args ...string) string {
 			words = append(words, "--"+flag, value)
 		}
 	}
-	return shell.Join(words)
+	return shell.JoinForPrompt(words)
 }
 
-// fixCommand returns the current command line without `--check`. If force is true, it adds `--force`.
+// fixCommand returns the user's command line without `--check`, in backquotes. If force is true, it adds `--force`.
 func (s *run) fixCommand(force bool) string {
-	words := []string{"tailor"}
-	for _, word := range s.line.words {
-		switch {
-		case !strings.HasPrefix(word, "--check"):
-			words = append(words, word)
-		case force && !s.isOn("force"):
-			words = append(words, "--force")
-		}
+	if force && !s.isOn("force") {
+		return s.line.suggest(s.line.replacing("check", "--force")...)
 	}
-	return shell.Join(words)
+	return s.line.suggest(s.line.replacing("check")...)
 }

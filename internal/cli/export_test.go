@@ -48,6 +48,8 @@ func Helps() map[string]string {
 type Flag struct {
 	Name  string
 	Words []string // that it takes, if it takes one of several
+
+	TakesValue bool
 }
 
 // Commands returns the names of the commands in the tables of the program, and the flags of each.
@@ -56,7 +58,7 @@ func Commands() (names []string, flags map[string][]Flag) {
 	for _, c := range newRun(nil, Streams{}).commands {
 		names = append(names, c.Name)
 		for _, f := range c.listedFlags {
-			flags[c.Name] = append(flags[c.Name], Flag{"--" + f.Names()[0], allowedValues(f)})
+			flags[c.Name] = append(flags[c.Name], Flag{"--" + f.Names()[0], allowedValues(f), f.TakesValue()})
 		}
 	}
 	return names, flags

@@ -13,7 +13,7 @@ import (
 	"tailor/internal/layout"
 	"tailor/internal/relpath"
 	"tailor/internal/revision"
-	"tailor/internal/shell"
+	"tailor/internal/source"
 	"tailor/matrix"
 	"tailor/render"
 	"tailor/render/engine"
@@ -24,9 +24,11 @@ import (
 type suggester struct {
 	*run
 
-	userArgs []string // the positional arguments, without values of flags and the path of a workspace
-	flags    []guessedFlag
+	args            []render.Arg  // the positional arguments before `--`, without values of flags and the path of a workspace
+	flags           []guessedFlag // indexed like the flags of the line
+	workspaceChange []change      // turns the path of a workspace into `--manifest`; nil if there is no such argument
 
+	imageNames   []string
 	axes         matrix.Matrix   // the axes of all images
 	selectsCells map[string]bool // true for the words on the line that name an image or a cell
 	exampleSlug  string          // the slug of the first cell; "" without a workspace
@@ -34,63 +36,28 @@ type suggester struct {
 	inGit        bool
 }
 
-// guessedFlag is a flag on the line, with the word that is probably its value and its equivalent in tailor, if any.
-type guessedFlag struct {
-	name, value string
-	habit       habit.Habit
-}
-
 // newSuggester inspects the workspace, and pairs each flag of another tool with the argument that is probably its
 // value.
 func (s *run) newSuggester() *suggester {
 	g := &suggester{run: s, selectsCells: map[string]bool{}, writeCommand: "render"}
 	engine.Inspect(context.Background(), engine.Options{Workspace: s.line.lastValue("manifest")}, g.readWorkspace)
-	names := slices.Clone(s.posArgs)
-	for _, t := range s.line.flags {
-		f, hasValue := guessedFlag{name: t.typed.Value}, t.value.Span != t.typed.Span
-		if short := strings.TrimRight(f.name, "0123456789"); len(short) == len("-j") {
-			f.name = short
-		}
-		_, takesValue := habit.Find(f.name, habit.ValuedFlag)
-		next := slices.IndexFunc(names, func(n render.Arg) bool { return n.Span.Start == t.typed.Span.End+1 })
-		switch {
-		case hasValue:
-			f.value = t.value.Value
-		case next >= 0 && (takesValue && (f.name != "-f" || !g.selectsCells[names[next].Value]) || g.namesAxis(f.name)):
-			f.value = names[next].Value
-			names = slices.Delete(names, next, next+1)
-		}
-		g.flags = append(g.flags, g.withHabit(f))
+	g.args = slices.Clone(s.posArgs)
+	if s.line.argsBeforeDashes >= 0 {
+		g.args = g.args[:s.line.argsBeforeDashes]
 	}
-	for _, n := range names {
-		if g.exampleSlug == "" && isWorkspace(n.Value) { // as in `kustomize build DIR`
-			engine.Inspect(context.Background(), engine.Options{Workspace: n}, g.readWorkspace)
-			g.flags = append(g.flags, guessedFlag{name: "--manifest", value: n.Value})
-			continue
-		}
-		g.userArgs = append(g.userArgs, n.Value)
+	for _, t := range s.line.flags {
+		g.flags = append(g.flags, g.guessFlag(t))
+	}
+	i := slices.IndexFunc(g.args, func(n render.Arg) bool { return isWorkspace(n.Value) })
+	if g.exampleSlug == "" && i >= 0 && (s.cmd == s.root || s.cmd.findFlag("--select") != nil) { // `kustomize build DIR`
+		engine.Inspect(context.Background(), engine.Options{Workspace: g.args[i]}, g.readWorkspace)
+		g.workspaceChange = []change{{g.args[i].Span, []string{"--manifest", g.args[i].Value}}}
+		g.args = slices.Delete(g.args, i, i+1)
+	}
+	if s.line.values("set") != nil { // an export refuses it
+		g.writeCommand = "render"
 	}
 	return g
-}
-
-// withHabit returns f with its habit filled in, and its value in tailor's syntax: the `linux/arm64` of `--platform`
-// becomes `arch=arm64`.
-func (g *suggester) withHabit(f guessedFlag) guessedFlag {
-	switch {
-	case f.value == "":
-		f.habit, _ = habit.Find(f.name, habit.Flag)
-	case g.namesAxis(f.name):
-		f.habit.Ours = "--select " + strings.TrimLeft(f.name, "-") + "=VALUE"
-	default:
-		f.habit, _ = habit.Find(f.name, habit.ValuedFlag)
-	}
-	if arch, ok := strings.CutPrefix(f.value, "linux/"); ok && f.name == "--platform" {
-		f.value = matrix.ArchAxis + "=" + strings.ReplaceAll(arch, "linux/", "")
-	}
-	if g.namesAxis(f.value) {
-		f.value = strings.ReplaceAll(f.value, "==", "=")
-	}
-	return f
 }
 
 // readWorkspace records what suggestions need from w: its axes, an example slug, which words on the line select cells,
@@ -111,6 +78,7 @@ func (g *suggester) readWorkspace(w *render.Workspace) {
 		}
 	}
 	for _, img := range w.Images {
+		g.imageNames = append(g.imageNames, img.Name)
 		g.axes = append(g.axes, img.Matrix...)
 	}
 	for _, word := range g.line.words {
@@ -148,11 +116,11 @@ func (g *suggester) namesAxis(word string) bool {
 func (g *suggester) habitHelp(h habit.Habit) string {
 	for pattern := range strings.SplitSeq(h.Ours, "|") {
 		if words, ok := g.expandPattern(strings.Fields(pattern)); ok {
-			return g.formatSuggestion(h.Says, words)
+			return g.suggestCommand(h.Says, words)
 		}
 	}
 	if h.Ours != "" {
-		return g.formatSuggestion(h.Says,
+		return g.suggestCommand(h.Says,
 			[]string{strings.Replace(strings.Fields(h.Ours)[0], "WRITE", g.writeCommand, 1), "--help"})
 	}
 	return h.Says
@@ -161,8 +129,8 @@ func (g *suggester) habitHelp(h habit.Habit) string {
 // expandPattern replaces the placeholders in pattern, one alternative of [habit.Habit.Ours], with the user's arguments.
 // fits reports whether the result can run.
 func (g *suggester) expandPattern(pattern []string) (words []string, fits bool) {
-	cells, others := g.splitSelectors(g.userArgs...)
-	lists := map[string][]string{"NAMES": g.userArgs, "REV": others}
+	cells, others := g.splitSelectors(source.Values(g.args)...)
+	lists := map[string][]string{"NAMES": source.Values(g.args), "REV": others}
 	for _, word := range pattern {
 		switch list, isList := lists[word]; {
 		case word == "WRITE":
@@ -175,11 +143,12 @@ func (g *suggester) expandPattern(pattern []string) (words []string, fits bool) 
 			words = append(words,
 				append(slices.DeleteFunc(cells, func(word string) bool { return !g.selectsCells[word] }), g.exampleSlug)[0])
 		case word == "CELL" && len(cells) == 0:
-			words = append(words, g.exampleSlug)
+			words = append(words, g.exampleSelection()...)
 		case word == "CONFIG" && len(cells) == 0:
 			return nil, false
 		case word == strings.ToUpper(word):
 			words = append(words, cells...)
+			words = append(words, g.misspelledSelections(words)...)
 		default:
 			words = append(words, word)
 		}
@@ -235,77 +204,34 @@ func (g *suggester) canChangeVariants(words []string, validArgs bool) bool {
 	return validArgs && slices.ContainsFunc(words, g.namesAxis)
 }
 
-// formatSuggestion returns explanation, followed by the advice to run tailor with words. It appends those of the user's
-// flags for which that command has an equivalent.
-func (g *suggester) formatSuggestion(explanation string, words []string) string {
-	trial := newRun(words, Streams{})
-	isMode := func(word string) bool { // they exclude each other
-		return slices.Contains([]string{"--check", "--stdout", "--dry-run", "-n"}, word)
+// suggestCommand returns explanation, followed by the advice to run the user's line with words in place of its command
+// and its positional arguments.
+func (g *suggester) suggestCommand(explanation string, words []string) string {
+	if slices.Contains(words, "--help") {
+		return withAdviceToRun(explanation, words)
 	}
-	for _, f := range g.flags {
-		ours := g.translateFlag(trial.cmd, f)
-		if ours == nil {
-			explanation = cmp.Or(explanation, f.habit.Says)
-		}
-		conflicts := slices.ContainsFunc(ours, isMode) && slices.ContainsFunc(words, isMode)
-		if !trial.line.isOn("help") && !slices.Contains(words, f.name) && !conflicts {
-			words = append(words, ours...)
-		}
+	changes, aboutFlags := g.flagChanges(words)
+	changes = append(changes, change{g.line.command.Span, words})
+	for _, arg := range g.args {
+		changes = append(changes, change{at: arg.Span})
 	}
-	return strings.TrimPrefix(explanation+"; run `tailor "+shell.Join(words)+"`", "; ")
+	changes = append(changes, g.workspaceChange...)
+	return withAdviceToRun(strings.Trim(aboutFlags+"; "+explanation, "; "), g.line.changed(changes...))
 }
 
-// translateFlag returns the arguments of command c that are equivalent to f, or nil if there are none.
-func (g *suggester) translateFlag(c *command, f guessedFlag) []string {
-	for pattern := range strings.SplitSeq(f.name+" VALUE|"+f.habit.Ours, "|") {
-		name, value, _ := strings.Cut(pattern, " ")
-		value = strings.Replace(value, "VALUE", f.value, 1)
-		switch ours := c.findFlag(name); {
-		case name == "VALUE":
-			cells, _ := g.splitSelectors(f.value)
-			return cells
-		case ours == nil:
-		case !ours.TakesValue():
-			return []string{name}
-		case g.isPlausibleValue(ours, value):
-			return []string{name, value}
-		}
-	}
-	return nil
+// misspelledSelections returns the arguments that resemble an image or a cell, and are not yet among words. Without
+// them, a suggestion would select all cells. Other names, such as that of a release in helm, have no meaning here.
+func (g *suggester) misspelledSelections(words []string) []string {
+	_, unknown := g.splitSelectors(source.Values(g.args)...)
+	return slices.DeleteFunc(unknown, func(name string) bool {
+		return slices.Contains(words, name) || diag.Nearest(matrix.Image(name), g.imageNames) == ""
+	})
 }
 
-// isPlausibleValue reports whether value makes sense for f. For example, the `yaml` of `-o yaml` is not meant as an
-// output directory.
-func (g *suggester) isPlausibleValue(f flag, value string) bool {
-	switch name, _ := flagNames(f); name {
-	case "select":
-		return g.namesAxis(value) || g.exampleSlug == ""
-	case "set":
-		return strings.Contains(value, "=")
-	case "manifest":
-		return isWorkspace(value)
-	case "output-dir":
-		return !slices.Contains([]string{"", "yaml", "json", "wide", "name"}, value)
+// exampleSelection returns the slug of some cell, or nothing if the user's flags select cells.
+func (g *suggester) exampleSelection() []string {
+	if g.line.values("select") != nil || g.line.values("cell") != nil {
+		return nil
 	}
-	return value != "" && (allowedValues(f) == nil || slices.Contains(allowedValues(f), value))
-}
-
-// flagHelp returns the help for the i-th flag on the line if it belongs to another tool or is named after an axis, and
-// otherwise "".
-func (g *suggester) flagHelp(i int) string {
-	f, words := g.flags[i], append([]string{cmp.Or(g.line.command.Value, "render")}, g.userArgs...)
-	explanation := f.habit.Says
-	switch isKnown := g.translateFlag(newRun(words, Streams{}).cmd, f) != nil; {
-	case f.habit == habit.Habit{}:
-		return ""
-	case isKnown && f.habit.Kind == habit.ValuedFlag:
-		explanation = ""
-	case !isKnown && explanation == "" && strings.HasPrefix(f.habit.Ours, "--select"):
-		explanation = "`--select AXIS=VALUE` selects cells, and " +
-			diag.SuggestOrList("", "axis",
-				slices.Compact(g.axes.AxisNames()))
-	case !isKnown && explanation == "":
-		explanation = "this command has no equivalent flag"
-	}
-	return g.formatSuggestion(explanation, words)
+	return []string{g.exampleSlug}
 }

@@ -11,13 +11,22 @@ import (
 // suggestedCommand matches a command in backquotes whose meaning depends on the current directory. That of another
 // program must follow a word such as "run", which tells it from a value of the user that looks like a command.
 var suggestedCommand = sync.OnceValue(func() *regexp.Regexp {
-	return regexp.MustCompile("`tailor [a-z][^`]*`|" +
+	return regexp.MustCompile("`tailor [a-z](?:\\\\'|'[^']*'|[^`])*`|" +
 		"(run|with|;) `(git (add|config|fetch|lfs|sparse-checkout|submodule)|rm|chmod) [^`]*`")
 })
 
+// shellWord matches a word of a suggested command, which may have parts in single quotes.
+var shellWord = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`(?:\\'|'[^']*'|\S)+`) })
+
+// Completer knows the user's command line, which the code that reports a diagnostic does not.
+type Completer interface {
+	// CompleteCommand returns a suggested `tailor COMMAND ...` with those flags of the user that it needs.
+	CompleteCommand(suggested string) string
+}
+
 // KeepLocation applies [CommandFromStart] to each command in backquotes that text suggests.
 func KeepLocation(p Printer, text string) string {
-	if p.StartDir == "" && p.Manifest == "" {
+	if p.StartDir == "" && p.Manifest == "" && p.Completer == nil {
 		return text
 	}
 	return suggestedCommand().ReplaceAllStringFunc(text, func(match string) string {
@@ -43,10 +52,19 @@ func CommandFromStart(p Printer, command string) string {
 
 // tailorFromStart adds the flags that a tailor command lacks, before any `--`.
 func tailorFromStart(p Printer, command string) string {
-	own, _, _ := strings.Cut(command, " -- ")
-	words, flags := strings.Fields(own), ""
+	if p.Completer != nil {
+		command = p.Completer.CompleteCommand(command)
+	}
+	words := shellWord().FindAllString(command, -1)
+	rest, flags := "", ""
+	if at := slices.Index(words, "--"); at >= 0 {
+		words, rest = words[:at], " "+strings.Join(words[at:], " ")
+	}
 	has := func(names ...string) bool {
-		return slices.ContainsFunc(words, func(word string) bool { return slices.Contains(names, word) })
+		return slices.ContainsFunc(words, func(word string) bool {
+			flag, _, _ := strings.Cut(strings.TrimPrefix(word, "'"), "=")
+			return slices.Contains(names, flag)
+		})
 	}
 	name := cmp.Or(words[1:]...)
 	if has("--help") || name == "completion" || name == "version" {
@@ -58,7 +76,7 @@ func tailorFromStart(p Printer, command string) string {
 	if p.Manifest != "" && !has("--manifest") && name != "init" && name != "import" {
 		flags += " --manifest " + p.Manifest
 	}
-	return own + flags + command[len(own):]
+	return strings.Join(words, " ") + flags + rest
 }
 
 // keepLocationIn applies [KeepLocation] to the help and the first line of each note of d. The other lines of a note

@@ -52,6 +52,8 @@ type Printer struct {
 	// StartDir and Manifest are the values of the user's `-C` and `--manifest`, quoted for a shell. The commands that a
 	// help or a note suggests repeat them.
 	StartDir, Manifest string
+	// Completer, if set, adds other flags of the user to those commands.
+	Completer Completer
 }
 
 // Part is a list of diagnostics with their printer.

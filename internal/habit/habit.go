@@ -1,6 +1,7 @@
 // Package habit maps what people know from git, kubectl, helm, kustomize, docker bake and make to tailor's way.
 //
-// All habits are in table.go. The command line and the reader of YAML look a word up only when they do not know it.
+// The flags are in flags.go, and all other habits in table.go. The command line and the reader of YAML look a word up
+// only when they do not know it.
 package habit
 
 import (
@@ -43,7 +44,7 @@ type Habit struct {
 // Find returns the habit of a word.
 func Find(word string, kinds ...Kind) (Habit, bool) {
 	for _, h := range Table() {
-		if slices.Contains(kinds, h.Kind) && slices.Contains(strings.Fields(h.Words), word) {
+		if slices.Contains(kinds, h.Kind) && hasWord(h.Words, word) {
 			return h, true
 		}
 	}

@@ -3,7 +3,13 @@ package habit
 import "slices"
 
 // Table returns all habits.
-func Table() []Habit { return slices.Concat(commands, flags, keys) }
+func Table() []Habit {
+	all := slices.Concat(commands, keys)
+	for _, flag := range Flags() {
+		all = append(all, flag.Habit)
+	}
+	return all
+}
 
 // NoLock is the advice for a user of the original tailor who wants to pin what comes from registries.
 const NoLock = "tailor has no lock file and resolves no tags; to pin a container or a base image, end its name with " +
@@ -12,7 +18,6 @@ const NoLock = "tailor has no lock file and resolves no tags; to pin a container
 const (
 	leftToGit = "tailor has no equivalent; its files are in your repository, so use git"
 	noDeploy  = "tailor has no equivalent; it builds images, but does not publish or run them"
-	anyway    = "tailor needs no flag for that"
 )
 
 var commands = []Habit{
@@ -48,50 +53,13 @@ var commands = []Habit{
 	{Command, "man docs usage", "--help", ""},
 	{Command, "edit set patch label", "explain --blame CELL",
 		"tailor has no such command: edit the file that a value comes from, or edit an exported config and absorb it"},
-	{Command, "prune gc distclean uninstall", "clean --old --dry-run",
+	{Command, "prune gc distclean uninstall", "clean --old --dry-run CELLS",
 		"`clean` deletes built images; stale configs are removed by each render"},
 	{Command, "fmt format fix cfg", "", "tailor has no formatter; you can use any YAML formatter"},
 	{Command, "log history commit stash branch switch merge rebase tag clone fetch pull bisect cherry-pick rollback " +
 		"remote reflog worktree submodule", "", leftToGit},
 	{Command, "push publish deploy package release login repo registry exec logs rollout scale up down", "", noDeploy},
 	{Command, "plugin env context", "", "tailor has no equivalent; all settings are in tailor.yaml"},
-}
-
-var flags = []Habit{
-	{ValuedFlag, "-l --selector --label --field-selector --filter --only --where --axis --matrix --platform",
-		"--select VALUE", ""},
-	{ValuedFlag, "--set-string --set-json --var -var --param --build-arg --env -e -D -p",
-		"--select VALUE|--set VALUE", ""},
-	{ValuedFlag, "--values --var-file --env-file --set-file", "",
-		"tailor does not read values files: declare values under `params:`, and override one with `--set NAME=VALUE`"},
-	{ValuedFlag, "-f -k -c --file --filename --kustomize --config --makefile --workspace --dir --chdir --cwd --root",
-		"--manifest VALUE", "tailor only reads the files of the workspace; put values under `params:`"},
-	{ValuedFlag, "-o -d --output --out --out-dir --outdir --dest --destination",
-		"--format VALUE|--output-dir VALUE", ""},
-	{ValuedFlag, "-t --target --image --slug --name --show-only", "VALUE", ""},
-	{ValuedFlag, "--since --base --against --rev", "--changed-since VALUE|--from VALUE", ""},
-	{ValuedFlag, "--exclude --skip", "", "select with `!=`, as in `--select 'arch!=arm64'`"},
-	{ValuedFlag, "-j --jobs --parallel", "", "tailor uses all processors, unless you limit them with GOMAXPROCS"},
-	{ValuedFlag, "--build-dir --build-dir-base", "",
-		"put the flags of Image Customizer after `--`, as in `-- --build-dir '/scratch/${slug}'`"},
-	{ValuedFlag, "--namespace --context --kubeconfig --builder --tag", "", noDeploy},
-	{Flag, "-f --overwrite --hard", "--force", ""},
-	{Flag, "--json --porcelain", "--format json|--error-format json", ""},
-	{Flag, "--print --yaml", "--stdout|--with-config", ""},
-	{Flag, "--just-print --recon --noop --preview", "--dry-run", ""},
-	{Flag, "--question --diff --verify --exit-code --check", "--check|--exit-code", ""},
-	{Flag, "--name-only --name-status --summary --shortstat --numstat", "--stat",
-		"`tailor affected` lists only the names of the cells"},
-	{Flag, "--cached --staged", "", "tailor does not read git's index: it compares commits and the working tree"},
-	{Flag, "--silent", "--quiet", ""},
-	{Flag, "--debug --trace", "--verbose", ""},
-	{Flag, "--no-color", "--color never", ""},
-	{Flag, "-Werror --werror --warnings-as-errors", "--strict", ""},
-	{Flag, "--list --list-targets", "", "`tailor slugs` lists the cells"},
-	{Flag, "-a -A -r -R -k -j -y -B --all --all-namespaces --recursive --keep-going --parallel --yes --prune --clean " +
-		"--always-make --no-cache --atomic --wait", "", anyway},
-	{Flag, "--fix", "", "tailor does not fix problems automatically; each message says what to change"},
-	{Flag, "--push --load --pull", "", noDeploy},
 }
 
 var keys = []Habit{

@@ -28,6 +28,8 @@ type UnknownError struct {
 	Shallow bool
 	// Empty says that the repository has no commit yet.
 	Empty bool
+	// NoMergeBase says that Revision is `A...B`, and that both ends exist.
+	NoMergeBase bool
 }
 
 // Error names the revision.

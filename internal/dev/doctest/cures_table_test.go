@@ -142,7 +142,9 @@ var cures = map[string][]cure{
 	"T0503": {replace("${name", quote(1).in("${name%s")), replace("${", quote(2))},
 	"T0506": {appendTo("image.yaml", setting(quote(3), quote(2).in("{ %s: [amd64, arm64] }")))},
 	"T0509": {appendTo("image.yaml", quote(1).in(`config: { os: { hostname: "%s" } }`))},
+	"T0512": {addFlag(quote(1))},
 	"T0521": {atSpan(quote(1))},
+	"T0523": {replace("  ${gates}", quote(1))},
 
 	// The command line. A command that only shows more must work while the problem is there.
 	"T0602": {

@@ -31,6 +31,7 @@ type positionalArgs struct {
 	fileArgs   []render.Arg        // files as they were typed
 	deleted    map[string][]string // those of files that are deleted, by the last revision that has them
 	refs       []string            // branches and tags to suggest, if there are unknown arguments
+	isShallow  bool                // there are unknown arguments, and the clone is shallow
 }
 
 // classifyArgs removes the revisions, directories and files from s.Selection.Names and returns them. If c names a side,
@@ -57,6 +58,7 @@ func (s *Comparison) classifyArgs(ctx context.Context, c Range, takesFiles bool)
 	s.Selection.Names = out.withSlugs(s.Selection.Names, w)
 	if len(out.unknown) > 0 && repo != nil {
 		out.refs, _ = repo.RefNames(ctx)
+		out.isShallow = repo.IsShallow(ctx)
 	}
 	return out
 }
@@ -190,7 +192,11 @@ func (w positionalArgs) rewordUnknown(faults []diag.Diagnostic) []diag.Diagnosti
 		if w.takesFiles {
 			faults[i].Message = "`" + name + "` is not an image, a cell, a revision or a file"
 		}
-		faults[i].Help = diag.Suggest(name, w.refs, f.Help)
+		if near := nearRef(name, w.refs); near != "" {
+			faults[i].Help = "did you mean `" + near + "`?"
+		} else if w.isShallow && !strings.HasPrefix(f.Help, "did you mean") {
+			faults[i].Help += "; if you meant a revision, " + shallowHelp
+		}
 		if relpath.IsDir(name) && layout.IsWorkspaceDir(name) {
 			faults[i].Help = "to compare with the workspace in that directory, write `./" + name + "`"
 		}

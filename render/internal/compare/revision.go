@@ -8,11 +8,13 @@ import (
 	"path"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 
 	"tailor/internal/diag"
 	"tailor/internal/layout"
 	"tailor/internal/revision"
+	"tailor/internal/shell"
 	"tailor/internal/view"
 	"tailor/internal/work"
 	"tailor/render"
@@ -99,6 +101,12 @@ func (d *Side) revisionFault(err error) {
 	var failed *revision.GitError
 	switch {
 	case errors.Is(err, context.Canceled):
+	case errors.As(err, &unknown) && unknown.NoMergeBase:
+		help := "their histories are unrelated; name revisions that have a common ancestor"
+		if unknown.Shallow {
+			help = shallowHelp
+		}
+		d.fault(codeUnknownRevision, "the two ends of `"+unknown.Revision+"` have no merge base", help)
 	case errors.As(err, &unknown):
 		what, help := "revision", unknownHelp(unknown)
 		if d.isPositional && d.takesFiles {
@@ -123,9 +131,26 @@ func (d *Side) revisionFault(err error) {
 	}
 }
 
+const shallowHelp = "this is a shallow clone: fetch the history with `git fetch --unshallow`, or set " +
+	"`fetch-depth: 0` for `actions/checkout`"
+
+// nearRef returns the branch or tag among refs that name was meant to be, or "". One that merely starts alike is another
+// commit, and a comparison with it would leave out images that have changed.
+func nearRef(name string, refs []string) string {
+	if slices.Contains(refs, "origin/"+name) {
+		return "origin/" + name
+	}
+	const maxTypos = 2
+	if near := diag.Nearest(name, refs); diag.Distance(name, near, maxTypos) <= maxTypos {
+		return near
+	}
+	return ""
+}
+
 // unknownHelp says what to write instead of a revision that git does not know.
 func unknownHelp(e *revision.UnknownError) string {
-	near := diag.Nearest(e.Revision, e.Names)
+	near := nearRef(e.Revision, e.Names)
+	branch, isRemote := strings.CutPrefix(e.Revision, "origin/")
 	info, err := os.Stat(e.Revision)
 	isRange, _ := regexp.MatchString(`[^/.]\.\.[^/.]`, e.Revision)
 	switch {
@@ -139,9 +164,11 @@ func unknownHelp(e *revision.UnknownError) string {
 		return "name one revision; `tailor diff " + e.Revision + "` compares both"
 	case near != "":
 		return "did you mean `" + near + "`?"
+	case isRemote && !strings.ContainsAny(branch, "~^@:"):
+		return "this clone does not have the branch: run `git fetch origin " +
+			shell.Quote(branch+":refs/remotes/"+e.Revision) + "`, or set `fetch-depth: 0` for `actions/checkout`"
 	case e.Shallow:
-		return "this is a shallow clone: fetch the history with `git fetch --unshallow`, or set `fetch-depth: 0` for " +
-			"`actions/checkout`"
+		return shallowHelp
 	}
 	return "name a commit, a branch, a tag, or the directory of a workspace"
 }
