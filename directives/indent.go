@@ -28,7 +28,7 @@ func (f *filler) checkIndent(n *yamltree.Node, p template.Part, before []byte, v
 		return
 	}
 	start := indentedLineStart().FindStringSubmatch(string(before[bytes.LastIndexByte(before, '\n')+1:]))
-	if start == nil || hasIndent(first, rest, start[1]) {
+	if len(start) == 0 || hasIndent(first, rest, start[1]) {
 		return
 	}
 	d := faultAtName(CodeLostIndent, n, p, "the param `"+p.Text+"` has several lines, and only the first one is indented",

@@ -41,5 +41,6 @@ func hasOperator(stem string) bool {
 		text = strings.TrimSpace(text)
 		return len(text) > 1 || strings.Trim(text, "+,_|&;") != ""
 	}
-	return len(between) > 0 && between[0]+between[len(between)-1] != "" || slices.ContainsFunc(between, isOperator)
+	hasAffix := len(between) > 0 && between[0]+between[len(between)-1] != ""
+	return hasAffix || slices.ContainsFunc(between, isOperator)
 }

@@ -25,6 +25,7 @@ func (c *Cell) runChecks(r Rendering) {
 	config.Pieces = func(isWanted func(yamltree.Path) bool) []contents.Piece {
 		return w.contents().Pieces(config.Tree, c.Image.Dir, isWanted)
 	}
+	config.Uses = func(n *yamltree.Node) []directives.Use { return r.Names().Uses(n) }
 	c.add(config.Check(w.Context(), rules...)...)
 }
 
@@ -38,7 +39,7 @@ func (w *Workspace) newContentsReader() *contents.Reader {
 		}
 		if configAt == nil {
 			second, err := w.reopen(nil)
-			if err != nil {
+			if err != nil { // the root has gone, which the search for assets reports
 				return nil
 			}
 			second.checks = nil

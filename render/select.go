@@ -7,6 +7,7 @@ import (
 
 	"tailor/internal/diag"
 	"tailor/internal/layout"
+	"tailor/internal/shell"
 	"tailor/internal/source"
 	"tailor/matrix"
 )
@@ -118,7 +119,7 @@ func (w *Workspace) unknownName(arg Arg) diag.Diagnostic {
 	help := "`tailor list` lists the images"
 	switch near := diag.Nearest(matrix.Image(arg.Value), names); {
 	case strings.Contains(arg.Value, "="):
-		help = "to select cells by value, write `--select " + arg.Value + "`"
+		help = w.assignmentHelp(arg.Value)
 	case slices.Contains([]string{".", "./", "./...", "all", "images", "axes"}, arg.Value):
 		help = "omit it; without a name, tailor selects all images"
 	case slices.Contains([]string{"cells", "variants", "configs", "slugs"}, arg.Value):
@@ -133,6 +134,14 @@ func (w *Workspace) unknownName(arg Arg) diag.Diagnostic {
 		help = "the images are " + diag.List(names) + "; `tailor slugs` lists the cells"
 	}
 	return diag.New(CodeUnknownName, arg.Span, "unknown image or cell `"+arg.Value+"`", help)
+}
+
+// assignmentHelp returns the help for an argument `NAME=VALUE` that lacks its flag.
+func (w *Workspace) assignmentHelp(arg string) string {
+	if name, _, _ := strings.Cut(arg, "="); slices.Contains(w.ParamNames(), name) {
+		return "to override the param, write `--set " + shell.Quote(arg) + "`"
+	}
+	return "to select cells by value, write `--select " + arg + "`"
 }
 
 // parseSelect parses args, the arguments of `--select`, into p.selector, and checks them against the images that may

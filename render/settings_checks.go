@@ -35,8 +35,8 @@ func (f *faults) checks(root *yamltree.Node) (rules []*checks.Rule, files []yaml
 		fileRules,
 		f.patternRules(n, "require", checks.Require),
 		f.patternRules(n, "unique", checks.Unique),
-		f.listRules(n, "refs", refKeys, []string{"to"}, "write `- { from: PATTERN, to: [PATTERN] }`", f.refsRule),
-		f.listRules(n, "values", valueKeys, valueConditions, "write `- { at: PATTERN, match: REGEXP }`", f.valuesRule),
+		f.listRules(n, "refs", refKeys, "write `- { from: PATTERN, to: [PATTERN] }`", f.refsRule),
+		f.listRules(n, "values", valueKeys, "write `- { at: PATTERN, match: REGEXP }`", f.valuesRule),
 		f.schemaRules(n.Get("schema")),
 	), files
 }
@@ -66,9 +66,9 @@ func (f *faults) patternRules(n *yamltree.Node, key string, test checks.Test) []
 }
 
 // listRules decodes the list of maps at key in n into one rule for each map. k has the allowed keys, of which the first
-// holds the pattern. decode builds the rule from the other keys, and leaves its Test nil if none of conditions is set.
+// holds the pattern. decode builds the rule from the other keys, and leaves its Test nil if they set no condition.
 func (f *faults) listRules(
-	n *yamltree.Node, key string, k keySpec, conditions []string, help string, decode func(*yamltree.Node) *checks.Rule,
+	n *yamltree.Node, key string, k keySpec, help string, decode func(*yamltree.Node) *checks.Rule,
 ) []*checks.Rule {
 	var rules []*checks.Rule
 	what := "an item of `" + key + "`"
@@ -78,10 +78,12 @@ func (f *faults) listRules(
 		rule := decode(item)
 		rule.At, rule.Span = f.patternAt(CodeCheckPattern, item, k.names[0])
 		switch {
-		case len(f.diags) > before:
+		case hasError(f.diags[before:]):
 		case rule.At == nil:
 			f.fail(CodeMissingKey, item, what+" needs `"+k.names[0]+"`", help)
 		case rule.Test == nil:
+			isOption := func(name string) bool { return slices.Contains(ruleOptions, name) }
+			conditions := slices.DeleteFunc(slices.Clone(k.names[1:]), isOption)
 			f.fail(CodeMissingKey, item, what+" needs "+diag.Either(conditions), help)
 		default:
 			rules = append(rules, rule)

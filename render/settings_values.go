@@ -6,20 +6,22 @@ import (
 	"maps"
 	"regexp"
 	"regexp/syntax"
-	"slices"
 	"strings"
 
 	"tailor/fragments"
 	"tailor/internal/checks"
+	"tailor/internal/diag"
+	"tailor/internal/template"
 	"tailor/internal/yamltree"
 	"tailor/matrix"
 )
 
 var (
-	// valueConditions are the keys of an item of `checks.values` of which it needs at least one.
-	valueConditions = []string{"match", "oneOf", "notEmpty", "noneOf", "notMatch", "required"}
-	valueKeys       = keySpec{
-		where: "`values`", names: slices.Concat([]string{"at"}, valueConditions, []string{"where", "message"}),
+	// ruleOptions are the keys of a rule that set no condition.
+	ruleOptions = []string{"where", "message"}
+	valueKeys   = keySpec{
+		where: "`values`",
+		names: append([]string{"at", "match", "oneOf", "notEmpty", "noneOf", "notMatch", "required"}, ruleOptions...),
 		// Keys with opposite meanings are spelled almost alike, so the help does not guess.
 		help: "`oneOf` and `match` say what is allowed, and `noneOf` and `notMatch` what is forbidden; the other keys " +
 			"are `at`, `notEmpty`, `required`, `where` and `message`",
@@ -50,11 +52,23 @@ func (f *faults) valuesRule(item *yamltree.Node) *checks.Rule {
 	notMatch := f.regexpAt(item, "notMatch", "(?m)") // `^` and `$` match at each line, as for grep
 	if noneOf != nil || notMatch != nil {
 		tests = append(tests, checks.Forbid(noneOf, notMatch))
+		f.warnOfPatterns(noneOf)
 	}
 	if tests != nil {
 		rule.Test = checks.All(tests)
 	}
 	return rule
+}
+
+// warnOfPatterns warns of the items of `noneOf` that were meant to stand for other values, and so forbid nothing.
+func (f *faults) warnOfPatterns(noneOf []*yamltree.Node) {
+	for _, n := range noneOf {
+		isGlob := strings.Contains(n.Value, "*") && matrix.ValidName(strings.Trim(n.Value, "*-"))
+		if isGlob || template.Is(n.Value) {
+			f.add(diag.Warn(checks.CodeIdle, n.Span, "`noneOf` takes `"+n.Value+"` literally",
+				"list each value, or write a regular expression under `notMatch`"))
+		}
+	}
 }
 
 // scalarsAt returns the items of the list of scalars at key, or nil if there are none.
@@ -74,11 +88,11 @@ func (f *faults) regexpAt(item *yamltree.Node, key, flags string) *regexp.Regexp
 	_, err := syntax.Parse(n.Value, syntax.Perl)
 	if bad, ok := errors.AsType[*syntax.Error](err); ok {
 		help := "write `\\` before a special character to match it, as in `\\(`"
-		switch {
-		case bad.Code == syntax.ErrInvalidPerlOp, bad.Code == syntax.ErrInvalidNamedCapture:
+		if bad.Code == syntax.ErrInvalidPerlOp || bad.Code == syntax.ErrInvalidNamedCapture {
 			help = "Go's regular expressions have no look-ahead or look-behind; write what a value must have under " +
 				"`match`, and what is forbidden under `notMatch`"
-		case bad.Code == syntax.ErrMissingRepeatArgument:
+		}
+		if bad.Code == syntax.ErrMissingRepeatArgument {
 			help = "this is no glob: write `.*` for any text, or `\\` before a special character to match it"
 		}
 		start := strings.Index(n.Value, bad.Expr)
@@ -130,5 +144,8 @@ func keysOfFragment(fragment *fragments.Fragment, root *yamltree.Node) keySpec {
 	keys.moved = maps.Clone(keys.moved)
 	keys.moved["checks"] = "image.yaml or tailor.yaml; there, limit a rule of `values` to some cells with `where: { " +
 		cmp.Or(strings.Join(pins, ", "), "AXIS: VALUE") + " }`"
+	if strings.Contains(fragment.Path, "!") {
+		keys.moved["checks"] += ", or with `where: { exclude: [...] }`, which also covers the values that you add later"
+	}
 	return keys
 }

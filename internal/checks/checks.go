@@ -14,6 +14,7 @@ import (
 	"strings"
 	"sync/atomic"
 
+	"tailor/directives"
 	"tailor/internal/configschema"
 	"tailor/internal/contents"
 	"tailor/internal/diag"
@@ -82,6 +83,8 @@ type Config struct {
 	Reason func(*yamltree.Node) string
 	// Unset returns the `$unset` that removed the value at a path, or nil.
 	Unset func(yamltree.Path) *yamltree.Node
+	// Uses returns the names that were filled into a value of Tree.
+	Uses func(*yamltree.Node) []directives.Use
 	// Pieces returns the config and all that it refers to, see [contents.Reader.Pieces].
 	Pieces func(isWanted func(yamltree.Path) bool) []contents.Piece
 }

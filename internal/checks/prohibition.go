@@ -1,6 +1,7 @@
 package checks
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"tailor/internal/contents"
 	"tailor/internal/diag"
 	"tailor/internal/ic"
+	"tailor/internal/template"
 	"tailor/internal/yamltree"
 )
 
@@ -111,7 +113,9 @@ func (p *prohibition) violations(r *Rule, piece contents.Piece) (found []violati
 
 // forbiddenLines returns what is forbidden in the scalar n. Most scalars have only one line.
 func (p *prohibition) forbiddenLines(n *yamltree.Node) (lines []contents.Line) {
-	isSame := func(listed *yamltree.Node) bool { return listed.Value == n.Value || yamltree.Equal(listed, n) }
+	isSame := func(listed *yamltree.Node) bool {
+		return withoutLeadingZeros(listed.Value) == withoutLeadingZeros(n.Value) || yamltree.Equal(listed, n)
+	}
 	if slices.ContainsFunc(p.noneOf, isSame) {
 		return []contents.Line{{Text: n.Value, Span: n.Span}}
 	}
@@ -124,12 +128,27 @@ func (p *prohibition) forbiddenLines(n *yamltree.Node) (lines []contents.Line) {
 	return lines
 }
 
+// withoutLeadingZeros makes the file modes `777` and `0777` equal. It changes only a text of digits.
+func withoutLeadingZeros(text string) string {
+	if !strings.HasPrefix(text, "0") || strings.Trim(text, "0123456789") != "" {
+		return text
+	}
+	return cmp.Or(strings.TrimLeft(text, "0"), "0")
+}
+
 // forbiddenFault returns the error for v, with a label for each value that leads from the config to its file.
 func (c Config) forbiddenFault(r *Rule, piece contents.Piece, v violation) diag.Diagnostic {
 	labels := make([]diag.Label, 0, 2+len(piece.NamedBy))
 	labels = append(labels, diag.Label{Span: v.Span, Text: c.withReason("", v.node), Via: v.node.Via.Sites()})
 	for _, n := range piece.NamedBy {
 		labels = append(labels, n.Label(c.withReason("referenced here", n)))
+	}
+	if piece.NamedBy == nil {
+		for _, use := range c.Uses(v.node) {
+			if use.Param != nil && strings.Contains(v.Span.Text(), template.Ref(use.Name)) {
+				labels = append(labels, use.Param.Label(c.withReason("`"+use.Name+"` is set here", use.Param)))
+			}
+		}
 	}
 	labels = append(labels, diag.Label{Span: r.Span, Text: "forbidden by this rule"})
 	shown := directives.ShownText(yamltree.NewScalar(v.Text, yamltree.String, yamltree.Literal, v.Span))

@@ -43,7 +43,8 @@ func RequireItems(c Config, r *Rule) (out []diag.Diagnostic) {
 		return nil
 	}
 	r.At[:last].Each(c.Tree, func(path yamltree.Path, n *yamltree.Node) {
-		if n.Size() == 1 && len(out) <= maxFaults {
+		isEmpty := n.IsNull() || n.Kind != yamltree.Scalar && n.Size() == 1
+		if isEmpty && len(out) <= maxFaults {
 			d := c.nullFault(r, path, n)
 			d.Message = "`" + d.Path + "` has no items"
 			d.Help = "add at least one"

@@ -72,7 +72,10 @@ func (g *suggester) translate(c *command, f guessedFlag) (words []string, ok boo
 		case name == "VALUE":
 			cells, _ := g.splitSelectors(f.value)
 			return cells, cells != nil
-		case ours == nil, name == "--set" && !slices.Contains(c.listedFlags, ours):
+		case ours == nil:
+			continue
+		case name == "--set" && !slices.Contains(c.listedFlags, ours): // the command has it only to refuse it
+			continue
 		case !ours.TakesValue():
 			return []string{name}, true
 		case g.isPlausibleValue(ours, value):
@@ -102,14 +105,26 @@ func (g *suggester) isPlausibleValue(f flag, value string) bool {
 	case "set":
 		return strings.Contains(value, "=") && !g.namesAxis(value)
 	case "manifest":
-		return isWorkspace(value)
+		return isWorkspace(value) && !isMemberImage(value)
 	case "jobs":
 		count, _ := strconv.Atoi(value)
 		return count > 0
-	case "output-dir", "images-dir", "output":
-		return !slices.Contains([]string{"", "yaml", "json", "wide", "name"}, value) && !strings.HasPrefix(value, "type=")
+	case "output-dir", "output":
+		return isOutputPath(value)
 	}
 	return value != "" && (allowedValues(f) == nil || slices.Contains(allowedValues(f), value))
+}
+
+// isMemberImage reports whether name is an image below a tailor.yaml, whose settings `--manifest` would leave out.
+func isMemberImage(name string) bool {
+	place, _ := render.FindNamed(".", render.Arg{Value: name})
+	around, _ := render.Find(place.Dir)
+	return place.Standalone && !around.Standalone
+}
+
+// isOutputPath reports whether value, which follows a flag such as `-o`, is meant as a path and not as a format.
+func isOutputPath(value string) bool {
+	return !slices.Contains([]string{"", "yaml", "json", "wide", "name"}, value) && !strings.HasPrefix(value, "type=")
 }
 
 // flagHelp returns the help for the i-th flag on the line if it belongs to another tool or is named after an axis, and
@@ -154,6 +169,8 @@ func (g *suggester) flagChanges(words []string) (changes []change, explanation s
 			ours = nil
 		case g.fitsAsTyped(c, f):
 			continue
+		case f.name == "--dry-run" && c.findFlag(f.name) != nil: // as in `--dry-run=client`
+			ours = []string{f.name}
 		case !ok:
 			dropped = append(dropped, f.name)
 			explanation = cmp.Or(explanation, g.habitOf(c, f).Says)
@@ -169,10 +186,16 @@ func (g *suggester) flagChanges(words []string) (changes []change, explanation s
 // fitsAsTyped reports whether c has the flag f, and f is not meant as the flag of that name of another tool.
 func (g *suggester) fitsAsTyped(c *command, f guessedFlag) bool {
 	own := c.findFlag(f.name)
-	if own == nil || allowedValues(own) == nil && g.habitOf(c, f) == (habit.Habit{}) {
-		return own != nil
+	switch {
+	case own == nil:
+		return false
+	case !own.TakesValue():
+		_, err := strconv.ParseBool(f.value)
+		return !f.hasValue || err == nil
+	case allowedValues(own) != nil, g.habitOf(c, f) != habit.Habit{}:
+		return g.isPlausibleValue(own, f.value)
 	}
-	return own.TakesValue() == f.hasValue && (!f.hasValue || g.isPlausibleValue(own, f.value))
+	return true
 }
 
 // withAdviceToRun returns explanation, which may be empty, followed by the advice to run tailor with words.

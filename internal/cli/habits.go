@@ -210,6 +210,9 @@ func (g *suggester) suggestCommand(explanation string, words []string) string {
 	if slices.Contains(words, "--help") {
 		return withAdviceToRun(explanation, words)
 	}
+	if isOutputPath(g.line.lastValue("output-dir").Value) { // as in `helm template --output-dir`
+		words = slices.DeleteFunc(words, func(word string) bool { return word == "--stdout" })
+	}
 	changes, aboutFlags := g.flagChanges(words)
 	changes = append(changes, change{g.line.command.Span, words})
 	for _, arg := range g.args {

@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 
@@ -56,7 +57,8 @@ type request struct {
 }
 
 // NewReader returns a reader for the files of w. rendered returns the config that a cell renders to a path from the
-// root, or nil. As a base config, that takes precedence over the file, which may be missing or out of date.
+// root, or nil. As a base config, that takes precedence over the file, which may be missing or out of date. The
+// reader never calls rendered concurrently.
 func NewReader(w Workspace, rendered func(name string) *yamltree.Node) *Reader {
 	r := &Reader{view: w.View(), rendered: rendered, cache: map[request]Piece{}}
 	r.root = view.WithoutLinks(r.view, w.Dir())
@@ -92,7 +94,7 @@ func (r *Reader) read(want request) (*yamltree.Node, error) {
 		root, err := r.readYAML(want.name)
 		return root.Get(ic.ListFileKey), err
 	case want.content == ic.FileIsDirectory:
-		items, err := r.readDirectory(want.name, want.destination)
+		items, err := r.readDirectory(want.name, want.destination, nil)
 		return yamledit.List(items...), err
 	}
 	text, err := r.readText(want.name)
@@ -171,20 +173,20 @@ func (r *Reader) readText(name string) (*yamltree.Node, error) {
 }
 
 // readDirectory returns an item of `additionalFiles` for each file below dir. It goes on after an error, and returns
-// the first one.
-func (r *Reader) readDirectory(dir, destination string) (items []*yamltree.Node, first error) {
+// the first one. It follows links, as the copy in the output directory does, except to the directories in above.
+func (r *Reader) readDirectory(dir, destination string, above []string) (items []*yamltree.Node, first error) {
 	target, err := r.resolve(dir)
-	if err != nil {
+	if err != nil || slices.Contains(above, target) {
 		return nil, err
 	}
 	entries, first := r.view.ReadDir(target)
 	for _, entry := range entries {
 		name := filepath.Join(dir, entry.Name())
 		inImage := path.Join(destination, entry.Name())
-		switch {
+		switch info, err := view.Stat(r.view, name); {
 		case entry.Name() == ".git": // it is not copied either
-		case entry.IsDir():
-			below, err := r.readDirectory(name, inImage)
+		case err == nil && info.IsDir():
+			below, err := r.readDirectory(name, inImage, append(above, target))
 			items = append(items, below...)
 			first = cmp.Or(first, err)
 		default:

@@ -37,10 +37,14 @@ func numbersIn(word string) []string {
 	return slices.DeleteFunc(numberPattern().FindAllString(word, -1), func(n string) bool { return n[0] == 'a' })
 }
 
-// hasQualifier reports whether word is candidate followed by another word, as in `kernel-devel` and `setIfMissing`.
+// hasQualifier reports whether word is candidate with another word, as in `ge1.32`, `kernel-devel` or `setIfMissing`.
 func hasQualifier(word, candidate string) bool {
+	if before, isLonger := strings.CutSuffix(word, candidate); isLonger && len(before) > 1 {
+		return true
+	}
 	rest, isLonger := strings.CutPrefix(word, candidate)
-	return isLonger && len(rest) > 1 && rest != ".yaml" && !unicode.IsLower(rune(rest[0]))
+	endsInDigit := strings.TrimRight(candidate, "0123456789") != candidate
+	return isLonger && len(rest) > 1 && rest != ".yaml" && (!unicode.IsLower(rune(rest[0])) || endsInDigit) // `1.32plus`
 }
 
 // opposites are pairs of texts. Replacing the first by the second gives a word with another meaning.

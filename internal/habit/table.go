@@ -53,7 +53,8 @@ var commands = []Habit{
 	{Command, "man docs usage", "--help", ""},
 	{Command, "edit set patch label", "explain --blame CELL",
 		"tailor has no such command: edit the file that a value comes from, or edit an exported config and absorb it"},
-	{Command, "prune gc distclean uninstall", "clean --old --dry-run CELLS",
+	{Command, "distclean uninstall rmi", "clean --dry-run CELLS", "without `--dry-run`, this deletes the built images"},
+	{Command, "prune gc", "clean --old --dry-run CELLS",
 		"`clean` deletes built images; stale configs are removed by each render"},
 	{Command, "fmt format fix cfg", "", "tailor has no formatter; you can use any YAML formatter"},
 	{Command, "log history commit stash branch switch merge rebase tag clone fetch pull bisect cherry-pick rollback " +

@@ -36,6 +36,7 @@ func (r *run) open() error {
 	}
 	r.atEnd(r.workspace.Close)
 	r.report.Add(load.Unfinished(place, r.printer)...)
+	r.report.Add(load.SkippedRules(r.ctx, r.Workspace, place)...)
 	return nil
 }
 

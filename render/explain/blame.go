@@ -191,6 +191,9 @@ func Near(renderings []render.Rendering, steps yamltree.Path) string {
 		if near := similarPath(r.Config, steps); near != nil {
 			return "did you mean `" + near.String() + "`?"
 		}
+		if r.Names().Params.At(steps) != nil {
+			return "did you mean `" + paramsSection + "." + steps.String() + "`?"
+		}
 	}
 	return "`tailor explain " + renderings[0].Output.Slug + " --blame` prints the config with the source of every line"
 }

@@ -72,7 +72,8 @@ var layers = []layer{
 		"reads what a config refers to and knows no cell",
 	},
 	{
-		"internal/checks", withTrees("internal/configschema", "internal/contents", "internal/ic", "directives", "matrix"),
+		"internal/checks",
+		withTrees("internal/configschema", "internal/contents", "internal/ic", "internal/template", "directives", "matrix"),
 		"holds a config to rules and knows no workspace",
 	},
 	{"render", tasks(""), "plans and renders, and knows no task"},

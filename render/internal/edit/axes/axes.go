@@ -62,13 +62,14 @@ func (e Editor) RenameValue(axis, old, name string) error {
 	if err := e.EditDefinition(eachPins(inPins)); err != nil {
 		return err
 	}
-	if err := e.renameInRules(matrix.Pair{Axis: axis, Value: old}, inPins); err != nil {
+	was := matrix.Pair{Axis: axis, Value: old}
+	if err := e.renameInRules(was, matrix.Pair{Axis: axis, Value: name}, inPins); err != nil {
 		return err
 	}
 	if err := e.renameFragments(rename); err != nil {
 		return err
 	}
-	return e.renameIncluded(matrix.Pair{Axis: axis, Value: old}, name)
+	return e.renameIncluded(was, name)
 }
 
 // RenameAxis gives an axis another name, also in each `${name}` in the files of the image.
@@ -80,7 +81,7 @@ func (e Editor) RenameAxis(old, name string) error {
 	if err := e.EditDefinition(eachPins(inPins)); err != nil {
 		return err
 	}
-	if err := e.renameInRules(matrix.Pair{Axis: old}, inPins); err != nil {
+	if err := e.renameInRules(matrix.Pair{Axis: old}, matrix.Pair{Axis: name}, inPins); err != nil {
 		return err
 	}
 	return e.renameFragments(func(a matrix.Axis) matrix.Axis {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"tailor/internal/checks"
+	"tailor/internal/diag"
 	"tailor/internal/yamledit"
 	"tailor/internal/yamltree"
 	"tailor/matrix"
@@ -11,21 +12,34 @@ import (
 )
 
 // renameInRules applies rename to the selectors in each `where` of `checks.values`, so that the rules go on applying to
-// their cells. old is the renamed value, or the axis if it has no value. While another image still has the old name,
-// tailor.yaml keeps the old selector next to the new one.
-func (e Editor) renameInRules(old matrix.Pair, rename edit) error {
+// their cells. old and now are the two names of a value, or of an axis if they have no value. While another image still
+// has the old name, tailor.yaml keeps the old selector next to the new one.
+func (e Editor) renameInRules(old, now matrix.Pair, rename edit) error {
 	if err := e.EditDefinition(eachWhere(rename, false)); err != nil {
 		return err
 	}
-	if e.Workspace.Node().Get("checks") == nil {
+	rules := e.Workspace.Node().Get("checks").Get("values").List()
+	if len(rules) == 0 {
 		return nil
 	}
-	isShared := slices.ContainsFunc(e.Workspace.Images, func(img *render.Image) bool {
-		axis, hasAxis := img.Matrix.Axis(old.Axis)
+	for _, rule := range rules {
+		exclude := rule.Get("where").Get("exclude")
+		if !exclude.IsNull() && e.otherImageHas(now) && !yamltree.Equal(renamedSelectors(exclude, rename, true), exclude) {
+			return new(diag.New(CodeRefused, exclude.Shown(nil),
+				"another image has the new name too, so its cells would be excluded from this rule",
+				"choose another name, or first add a selector with the new name here"))
+		}
+	}
+	return e.Set.Edit(e.Workspace.Marker(), eachWhere(rename, e.otherImageHas(old)))
+}
+
+// otherImageHas reports whether an image that is not renamed has the axis of pair, and its value if there is one.
+func (e Editor) otherImageHas(pair matrix.Pair) bool {
+	return slices.ContainsFunc(e.Workspace.Images, func(img *render.Image) bool {
+		axis, hasAxis := img.Matrix.Axis(pair.Axis)
 		isRenamed := img == e.Image || slices.Contains(e.RenamedToo, img.Name)
-		return !isRenamed && hasAxis && (old.Value == "" || slices.Contains(axis.Values, old.Value))
+		return !isRenamed && hasAxis && (pair.Value == "" || slices.Contains(axis.Values, pair.Value))
 	})
-	return e.Set.Edit(e.Workspace.Marker(), eachWhere(rename, isShared))
 }
 
 // eachWhere returns the edit of tailor.yaml or a definition that renames the selectors of its rules.
