@@ -55,7 +55,8 @@ func (c *checker) checkEditFields(
 	}
 	c.checkValue(items, valueContext{marker: a.marker, inList: true})
 	if list := unwrapOperand(items); list.Kind != yamltree.List && len(c.faults) == before {
-		c.reportBadValue(list.Span, "the `items` of `"+name+"` must be a list, not "+shownOperand(list), "write `items: [...]`")
+		c.reportBadValue(list.Span, "the `items` of `"+name+"` must be a list, not "+shownOperand(list),
+			"write `items: [...]`")
 	}
 	return items, len(c.faults) == before
 }

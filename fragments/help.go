@@ -9,8 +9,8 @@ import (
 )
 
 // valuesRule says how a file name selects values. It is the help wherever tailor cannot tell which were meant.
-const valuesRule = "a file name has no ranges or wildcards: list the values, as in `a,b.yaml`, or those to leave out, " +
-	"as in `!a,b.yaml`; see docs/reference/fragments.md"
+const valuesRule = "a file name has no ranges or wildcards: list the values, as in `a,b.yaml`, " +
+	"or those to leave out, as in `!a,b.yaml`; see docs/reference/fragments.md"
 
 // unknownAxisHelp returns the help for a directory that names axis, which is not among known.
 func unknownAxisHelp(axis string, known []string) string {

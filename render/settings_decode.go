@@ -90,7 +90,8 @@ func (f *faults) checkKeys(n *yamltree.Node, name string, k keySpec) *yamltree.N
 		if slices.Contains(k.names, key) {
 			continue
 		}
-		f.failAt(CodeUnknownKey, e.Key.Span, "unknown key `"+key+"` in "+k.where, cmp.Or(k.help, k.directiveHelp(key), k.unknownKeyHelp(e)))
+		help := cmp.Or(k.help, k.directiveHelp(key), k.unknownKeyHelp(e))
+		f.failAt(CodeUnknownKey, e.Key.Span, "unknown key `"+key+"` in "+k.where, help)
 	}
 	return n
 }

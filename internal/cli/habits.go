@@ -24,7 +24,7 @@ import (
 type suggester struct {
 	*run
 
-	args            []render.Arg  // the positional arguments before `--`, without values of flags and the path of a workspace
+	args            []render.Arg  // the positional arguments before `--`, without flag values and a workspace path
 	flags           []guessedFlag // indexed like the flags of the line
 	workspaceChange []change      // turns the path of a workspace into `--manifest`; nil if there is no such argument
 

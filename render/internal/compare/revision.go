@@ -134,8 +134,8 @@ func (d *Side) revisionFault(err error) {
 const shallowHelp = "this is a shallow clone: fetch the history with `git fetch --unshallow`, or set " +
 	"`fetch-depth: 0` for `actions/checkout`"
 
-// nearRef returns the branch or tag among refs that name was meant to be, or "". One that merely starts alike is another
-// commit, and a comparison with it would leave out images that have changed.
+// nearRef returns the branch or tag among refs that name was meant to be, or "". One that merely starts alike is
+// another commit, and a comparison with it would leave out images that have changed.
 func nearRef(name string, refs []string) string {
 	if slices.Contains(refs, "origin/"+name) {
 		return "origin/" + name
