@@ -251,7 +251,8 @@ func TestEveryCommandOnScreen(t *testing.T) {
 // command returns the command for a program and its arguments, in the directory and the environment of a script.
 func command(ts *testscript.TestScript, args []string) *exec.Cmd {
 	cmd := exec.Command(inPath(ts, args[0]), args[1:]...)
-	cmd.Dir, cmd.Env = ts.MkAbs("."), os.Environ()
+	cmd.Dir = ts.MkAbs(".")
+	cmd.Env = os.Environ()
 	for _, name := range []string{"PATH", "TMPDIR", "GIT_CONFIG_GLOBAL", "GIT_CONFIG_NOSYSTEM"} {
 		cmd.Env = append(cmd.Env, name+"="+ts.Getenv(name))
 	}

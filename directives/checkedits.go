@@ -67,7 +67,8 @@ func (c *checker) checkMerge(n *yamltree.Node, a valueContext) {
 	if !ok {
 		return
 	}
-	key, index := n.Get("key"), n.Get("index")
+	key := n.Get("key")
+	index := n.Get("index")
 	switch {
 	case key != nil && len(keyNames(key)) == 0:
 		c.reportBadValue(key.Span, "the `key` of `$merge` must be a name or a list of names, not "+shownOperand(key),

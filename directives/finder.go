@@ -167,7 +167,8 @@ func (l *list) finder() *Finder {
 // findAll returns the sorted, distinct positions of the list items that match any of items, the items of a `$remove`.
 func (l *list) findAll(items []*yamltree.Node) []int {
 	var out []int
-	finder, seen := l.finder(), map[string]bool{}
+	finder := l.finder()
+	seen := map[string]bool{}
 	for _, n := range items {
 		if key := dataKey(n); !seen[key] {
 			seen[key] = true

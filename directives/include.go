@@ -222,7 +222,8 @@ func (i *inclusion) includeFile(directive string, path, given *yamltree.Node, le
 		return "", nil
 	}
 	id, root, faults := i.Load(directive, site)
-	if i.faults = append(i.faults, faults...); len(faults) > 0 {
+	i.faults = append(i.faults, faults...)
+	if len(faults) > 0 {
 		return "", nil
 	}
 	if at := slices.IndexFunc(i.stack, func(l includeFrame) bool { return l.id == id }); at >= 0 {

@@ -27,10 +27,12 @@ func (l *list) insert(n *yamltree.Node) *diag.Diagnostic {
 		}
 		gaps[gap] = append(gaps[gap], l.operandItems(inserts[i].Get("items"))...)
 	}
-	out, next := make([]item, 0, len(l.items)+len(gaps)), 0
+	out := make([]item, 0, len(l.items)+len(gaps))
+	next := 0
 	for _, gap := range slices.Sorted(maps.Keys(gaps)) {
 		before := (gap + 1) / 2
-		out, next = l.appendItems(append(out, l.items[next:before]...), gaps[gap]), before
+		out = l.appendItems(append(out, l.items[next:before]...), gaps[gap])
+		next = before
 	}
 	out = append(out, l.items[next:]...)
 	l.items = out

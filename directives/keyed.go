@@ -143,7 +143,8 @@ func itemKey(item *yamltree.Node, names []string) (id string, ok bool) {
 // mergeAt merges n, an item of the current contribution, onto item i. The key index is kept if the item's keys are
 // unchanged.
 func (l *list) mergeAt(i int, n *yamltree.Node) {
-	old, index := l.items[i], l.cachedKeys
+	old := l.items[i]
+	index := l.cachedKeys
 	l.items[i] = l.mergeItem(l.at.itemState(i), append(slices.Clip(old.contributions()), l.contribution(n)))
 	l.invalidateCaches()
 	differs := func(name string) bool { return old.node.Get(name) != l.items[i].node.Get(name) }

@@ -87,7 +87,9 @@ func (l *list) nodes() []*yamltree.Node { return slices.Clip(l.finder().items) }
 
 // invalidateCaches must be called after every change to l.items other than an append.
 func (l *list) invalidateCaches() {
-	l.cachedFinder, l.cachedKeys, l.cachedNode = Finder{}, keyIndex{}, nil
+	l.cachedFinder = Finder{}
+	l.cachedKeys = keyIndex{}
+	l.cachedNode = nil
 }
 
 // buildList applies the contributions in from to an empty list. buf is an empty slice whose capacity is reused for the
@@ -132,7 +134,8 @@ func (l *list) addPlain(n *yamltree.Node) *diag.Diagnostic {
 	case ListKey:
 		return l.mergeByPolicy(n)
 	case ListReplace:
-		l.removed, l.items = append(l.removed, l.nodes()...), nil
+		l.removed = append(l.removed, l.nodes()...)
+		l.items = nil
 		l.invalidateCaches()
 	case ListIndex:
 		overlap := min(len(l.items), len(n.Items))
@@ -189,11 +192,13 @@ func (l *list) remove(n *yamltree.Node) *diag.Diagnostic {
 	if len(positions) == 0 {
 		return nil
 	}
-	kept, next := l.items[:0], 0
+	kept := l.items[:0]
+	next := 0
 	for _, i := range positions {
 		l.reportItemFaults(l.items[i], i)
 		l.removed = append(l.removed, l.items[i].node)
-		kept, next = append(kept, l.items[next:i]...), i+1
+		kept = append(kept, l.items[next:i]...)
+		next = i + 1
 	}
 	l.items = slices.Delete(l.items, len(kept), next)
 	l.invalidateCaches()
@@ -210,7 +215,8 @@ func (l *list) mergeItem(at *pathState, from []Contribution) item {
 // position. The item's node is nil if nothing remains.
 func (l *list) newItem(n *yamltree.Node, position int) item {
 	// Most items need no merge. Without this shortcut long lists take twice the time.
-	at, c := l.at.itemState(position), l.contribution(n)
+	at := l.at.itemState(position)
+	c := l.contribution(n)
 	if c.needsNoMerge() && len(at.policies) == 0 {
 		return item{node: n, layer: l.layer}
 	}

@@ -150,7 +150,8 @@ func (m *Merger) combine(at *pathState, all []Contribution) result {
 	if len(all) == 0 {
 		return result{}
 	}
-	from, uniform := all, areUniform(all)
+	from := all
+	uniform := areUniform(all)
 	if !uniform {
 		from = dropOutranked(all)
 	}
@@ -168,7 +169,8 @@ func (m *Merger) combine(at *pathState, all []Contribution) result {
 
 // areUniform reports whether all contributions have the same priority and the same kind.
 func areUniform(all []Contribution) bool {
-	priority, kind := all[0].Priority, all[0].Kind()
+	priority := all[0].Priority
+	kind := all[0].Kind()
 	for i := range all {
 		if all[i].Priority != priority || all[i].Kind() != kind {
 			return false
@@ -189,10 +191,12 @@ func dropOutranked(all []Contribution) []Contribution {
 	case all[end].highestPriority(none) > Default:
 		all = slices.Concat(all[:start], all[end:])
 	}
-	top, kind := none, yamltree.Map
+	top := none
+	kind := yamltree.Map
 	for _, c := range all {
 		if p := c.highestPriority(none); p > top {
-			top, kind = p, c.Kind()
+			top = p
+			kind = c.Kind()
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(all), func(c Contribution) bool {
@@ -248,7 +252,8 @@ func mergeScalars(at *pathState, from []Contribution) result {
 // mergeMaps merges maps key by key. Keys are ordered by their first occurrence; a key that was unset and added again is
 // ordered by where it was added again.
 func (m *Merger) mergeMaps(at *pathState, from []Contribution) result {
-	keys, seq := at.keys[:0], 0
+	keys := at.keys[:0]
+	seq := 0
 	for _, c := range from {
 		for _, e := range c.Node.Entries {
 			if e.Key.Name == KeyUse {
@@ -265,19 +270,23 @@ func (m *Merger) mergeMaps(at *pathState, from []Contribution) result {
 	}
 	at.keys = keys
 	var faults []Fault
-	entries, order := make([]yamltree.Entry, 0, len(keys)), at.order[:0]
+	entries := make([]yamltree.Entry, 0, len(keys))
+	order := at.order[:0]
 	for _, k := range keys {
 		r := m.merge(k, k.from)
 		faults = append(faults, r.faults...)
 		if r.node != nil {
 			first := k.occurrences[r.introducedAt]
-			order, entries = append(order, first.seq), append(entries, yamltree.Entry{Key: first.key, Value: r.node})
+			order = append(order, first.seq)
+			entries = append(entries, yamltree.Entry{Key: first.key, Value: r.node})
 			// restore the order if a key was unset and added again
 			for i := len(order) - 1; i > 0 && order[i-1] > order[i]; i-- {
-				order[i-1], order[i], entries[i-1], entries[i] = order[i], order[i-1], entries[i], entries[i-1]
+				order[i-1], order[i] = order[i], order[i-1]
+				entries[i-1], entries[i] = entries[i], entries[i-1]
 			}
 		}
-		k.from, k.occurrences = k.from[:0], k.occurrences[:0]
+		k.from = k.from[:0]
+		k.occurrences = k.occurrences[:0]
 	}
 	at.order = order
 	return result{node: inheritVia(from[0].Node, yamltree.NewMap(entries, from[0].Node.Span)), faults: faults}

@@ -101,9 +101,11 @@ func (f *filler) fillText(n *yamltree.Node) (string, bool) {
 		f.fail(templateFault(n, *bad))
 		return "", false
 	}
-	out, allOK := make([]byte, 0, 128), true // on the stack
+	out := make([]byte, 0, 128) // on the stack
+	allOK := true
 	for _, p := range parts {
-		text, ok := p.Text, true
+		text := p.Text
+		ok := true
 		switch {
 		case p.IsName && f.paramsOnly && !f.hasParam(p.Text):
 			text = unfilledMark + p.Text + "}"
@@ -202,14 +204,18 @@ func (f *filler) resolveParam(n *yamltree.Node, p template.Part, v *yamltree.Nod
 		f.fail(d)
 		return "", false
 	}
-	text, typeSource, ok := v.Value, v, true
+	text := v.Value
+	typeSource := v
+	ok := true
 	if v.Has(yamltree.HasTemplate) && !f.paramsOnly { // params of a part are filled in already
 		f.paramStack = append(f.paramStack, name)
 		text, ok = f.fillText(v)
-		f.paramStack, typeSource = f.paramStack[:len(f.paramStack)-1], f.typeSource(v)
+		typeSource = f.typeSource(v)
+		f.paramStack = f.paramStack[:len(f.paramStack)-1]
 	}
 	if !ok {
-		text, typeSource = "", nil
+		text = ""
+		typeSource = nil
 	}
 	f.paramCache[name] = filledParam{text, typeSource}
 	return text, ok

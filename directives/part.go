@@ -14,7 +14,8 @@ func (i *inclusion) parseUseItem(use *yamltree.Node) (path, given *yamltree.Node
 	if use.Kind != yamltree.Map {
 		return use, nil, true
 	}
-	path, given = use.Get("path"), use.Get("params")
+	path = use.Get("path")
+	given = use.Get("params")
 	other := func(e yamltree.Entry) bool { return e.Value != path && e.Value != given }
 	if path == nil || !given.IsNull() && given.Kind != yamltree.Map || slices.ContainsFunc(use.Entries, other) {
 		help := "write `$use: { path: PATH, params: { NAME: VALUE } }`"

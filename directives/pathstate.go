@@ -97,7 +97,8 @@ const anyPosition = math.MaxInt
 // policy names.
 func (p *pathState) itemState(position int) *pathState {
 	if p.anyItem == nil {
-		p.anyItem, p.itemsByIndex = p.newItemState(anyPosition), map[int]*pathState{}
+		p.anyItem = p.newItemState(anyPosition)
+		p.itemsByIndex = map[int]*pathState{}
 		for _, a := range p.policies {
 			for _, s := range a.policy.At {
 				if s.Wild == yamltree.One && s.Index >= 0 && p.itemsByIndex[s.Index] == nil {
@@ -160,10 +161,13 @@ func hashOf(from []Contribution) (hash uint64) {
 func (p *pathState) storeResult(hash uint64, from []Contribution, r result) {
 	p.newest = (p.newest + 1) % cacheSize
 	if p.newest >= len(p.cache) {
-		p.cache, p.newest = append(p.cache, cacheEntry{}), len(p.cache)
+		p.newest = len(p.cache)
+		p.cache = append(p.cache, cacheEntry{})
 	}
 	to := &p.cache[p.newest]
-	to.hash, to.from, to.result = hash, append(to.from[:0], from...), r
+	to.hash = hash
+	to.from = append(to.from[:0], from...)
+	to.result = r
 }
 
 // Policy is an entry of `merge:`. It says how plain contributions combine at some paths. docs/reference/merge.md

@@ -11,7 +11,8 @@ func (e Event) Removers() []*yamltree.Node {
 	if len(e.Gone) == 0 {
 		return nil
 	}
-	out, gone := slices.Repeat([]*yamltree.Node{Visible(e.Node)}, len(e.Gone)), NewFinder(e.Gone)
+	out := slices.Repeat([]*yamltree.Node{Visible(e.Node)}, len(e.Gone))
+	gone := NewFinder(e.Gone)
 	for _, item := range slices.Backward(e.Node.Get("$remove").List()) {
 		for _, i := range gone.Find(item) {
 			out[i] = item

@@ -120,7 +120,9 @@ func (s *survivors) displace(c Contribution, name string) {
 	}
 	previous := s.kept
 	s.checkDisplaced(c, name)
-	s.kept, s.usedParts, s.displaced = nil, nil, true
+	s.kept = nil
+	s.usedParts = nil
+	s.displaced = true
 	if name != KeyUnset {
 		onEvent := s.onEvent
 		s.onEvent = nil // the event of the directive already covers its value
@@ -140,7 +142,8 @@ func (s *survivors) checkDisplaced(by Contribution, name string) {
 	left := slices.Concat(s.kept[:start], s.kept[end:])
 	plain := make([]Contribution, 0, len(left))
 	for _, c := range left {
-		if c.minPriority = max(c.minPriority, Plain); c.highestPriority(Plain) >= Plain {
+		c.minPriority = max(c.minPriority, Plain)
+		if c.highestPriority(Plain) >= Plain {
 			plain = append(plain, c)
 		}
 	}

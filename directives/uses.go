@@ -50,11 +50,17 @@ func (n *Names) uses(value *yamltree.Node, listed map[*yamltree.Node]int) []Use 
 	for _, name := range UsedNames(written) {
 		u := Use{Name: name, At: nameSpan(name, written), Kind: "built-in"}
 		if v := given.Get(name); v != nil {
-			u.Kind, u.Text, u.Param = PartParam, v.Value, v
-		} else if u.Text, _ = f.resolveName(value, template.Part{Text: name, IsName: true}); n.hasParam(name) {
-			u.Kind, u.Param = "param", n.Params.Get(name)
-		} else if _, ok := lookupName(name, n.Axes); ok {
-			u.Kind = "axis"
+			u.Kind = PartParam
+			u.Text = v.Value
+			u.Param = v
+		} else {
+			u.Text, _ = f.resolveName(value, template.Part{Text: name, IsName: true})
+			if n.hasParam(name) {
+				u.Kind = "param"
+				u.Param = n.Params.Get(name)
+			} else if _, ok := lookupName(name, n.Axes); ok {
+				u.Kind = "axis"
+			}
 		}
 		u.Uses = n.uses(u.Param, listed)
 		out = append(out, u)

@@ -161,7 +161,8 @@ func (d *discovery) pathFor(words []string) string {
 	var axes, values []string
 	for _, axis := range d.img.Matrix {
 		if i := slices.IndexFunc(words, func(word string) bool { return slices.Contains(axis.Values, word) }); i >= 0 {
-			axes, values = append(axes, axis.Name), append(values, words[i])
+			axes = append(axes, axis.Name)
+			values = append(values, words[i])
 			words = slices.Delete(words, i, i+1)
 		}
 	}

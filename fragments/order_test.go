@@ -190,7 +190,8 @@ func TestMatchesIsWhatThePathSays(t *testing.T) {
 		path := drawPath(img.Matrix).Draw(rt, "path")
 		f := parsed(t, path, img)
 		dir, file, _ := strings.Cut(strings.TrimSuffix(strings.TrimPrefix(path, "by-"), ".yaml"), "/")
-		axes, words := strings.Split(dir, "+"), strings.Split(file, "+")
+		axes := strings.Split(dir, "+")
+		words := strings.Split(file, "+")
 		if len(axes) == 1 && !strings.HasPrefix(file, "!") {
 			words = []string{strings.Join(words, ",")}
 		}
@@ -214,7 +215,8 @@ func TestSameCondition(t *testing.T) {
 	t.Parallel()
 	img := gizmo(t)
 	rapid.Check(t, func(rt *rapid.T) {
-		a, b := parsed(t, drawPath(img.Matrix).Draw(rt, "a"), img), parsed(t, drawPath(img.Matrix).Draw(rt, "b"), img)
+		a := parsed(t, drawPath(img.Matrix).Draw(rt, "a"), img)
+		b := parsed(t, drawPath(img.Matrix).Draw(rt, "b"), img)
 		same := a.Feature == b.Feature && strings.Split(a.Path, "/")[0] == strings.Split(b.Path, "/")[0]
 		for _, c := range img.Matrix.Cells() {
 			same = same && a.Matches(c) == b.Matches(c)

@@ -37,7 +37,8 @@ func ShortPath(m matrix.Matrix, s matrix.Selector) string {
 		if others == 0 || others > 2 || 2*others >= len(t.listedValues()) {
 			continue
 		}
-		t.listed, t.negated = t.indexes(false), true
+		t.listed = t.indexes(false)
+		t.negated = true
 	}
 	return canonicalPath(terms)
 }
@@ -65,7 +66,8 @@ func FeaturePath(feature string) string {
 // list no values are omitted.
 func canonicalPath(terms []term) string {
 	terms = slices.DeleteFunc(slices.Clone(terms), func(t term) bool { return len(t.listedValues()) == 0 })
-	axes, values := make([]string, len(terms)), make([]string, len(terms))
+	axes := make([]string, len(terms))
+	values := make([]string, len(terms))
 	for i, t := range terms {
 		axes[i] = t.axis.Name
 		switch {

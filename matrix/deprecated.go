@@ -108,7 +108,8 @@ func (s Selector) Check(matrices []*Matrix) []Problem {
 			continue
 		}
 		for j, v := range named.Values {
-			if at.Value = j; !slices.Contains(axis.Values, v) {
+			at.Value = j
+			if !slices.Contains(axis.Values, v) {
 				out = append(out, Problem{Kind: UnknownValue, Word: v, Axis: axis.Name, Known: axis.Values, At: at})
 			}
 		}

@@ -41,7 +41,8 @@ func (d *describer) describe(subset []Cell) string {
 		at = append(at, d.positions[c.String()]...)
 	}
 	slices.Sort(at)
-	switch at = slices.Compact(at); len(at) {
+	at = slices.Compact(at)
+	switch len(at) {
 	case 0:
 		return "no cells"
 	case len(d.all):
@@ -66,9 +67,12 @@ func (d *describer) split(at []int) (inside, outside [][]int) {
 		d.axes = axesOf(d.all)
 		d.coords = d.axes.coordinates(d.all)
 	}
-	outside, next := d.outsideBuf[:0], 0
+	outside = d.outsideBuf[:0]
+	next := 0
 	for _, i := range at {
-		inside, outside, next = append(inside, d.coords[i]), append(outside, d.coords[next:i]...), i+1
+		inside = append(inside, d.coords[i])
+		outside = append(outside, d.coords[next:i]...)
+		next = i + 1
 	}
 	outside = append(outside, d.coords[next:]...)
 	d.outsideBuf = outside

@@ -17,14 +17,16 @@ func TestSelectMatches(t *testing.T) {
 	selectors := rapid.SliceOfN(rapid.Custom(func(t *rapid.T) matrix.Selector {
 		s := make(matrix.Selector, rapid.IntRange(1, 3).Draw(t, "axes"))
 		for i := range s {
-			s[i].Name, s[i].Not = rapid.SampledFrom(m.AxisNames()).Draw(t, "axis"), rapid.Bool().Draw(t, "not")
+			s[i].Name = rapid.SampledFrom(m.AxisNames()).Draw(t, "axis")
+			s[i].Not = rapid.Bool().Draw(t, "not")
 			s[i].Values = rapid.SliceOfN(rapid.SampledFrom(values), 1, 4).Draw(t, "values")
 		}
 		return s
 	}), 0, 3)
 	rapid.Check(t, func(t *rapid.T) {
 		include, exclude := selectors.Draw(t, "include"), selectors.Draw(t, "exclude")
-		want, idle := m.Cells(), 0
+		want := m.Cells()
+		idle := 0
 		for i, list := range [][]matrix.Selector{include, exclude} {
 			for _, s := range list {
 				if !slices.ContainsFunc(want, func(c matrix.Cell) bool { return s.Match(c, "") }) {

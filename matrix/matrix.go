@@ -44,7 +44,8 @@ func NewAxis(name source.Word, values ...source.Word) Axis {
 
 // Add appends a value.
 func (a *Axis) Add(v source.Word) {
-	a.Values, a.Spans = append(a.Values, v.Value), append(a.Spans, v.Span)
+	a.Values = append(a.Values, v.Value)
+	a.Spans = append(a.Spans, v.Span)
 }
 
 // valueWord returns value i with its source location, or with that of the axis name if the value has none.
@@ -72,7 +73,8 @@ func New(axes []Axis) (Matrix, []diag.Diagnostic) {
 			continue
 		}
 		distinct, more := axis.validate()
-		m, faults = append(m, distinct), append(faults, more...)
+		m = append(m, distinct)
+		faults = append(faults, more...)
 		if size > MaxCells {
 			continue
 		}

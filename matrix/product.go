@@ -78,7 +78,8 @@ func largestProduct(axes Matrix, inside, outside [][]int) product {
 		start = boundingProduct(axes, inside[:1])
 	}
 	var best product
-	mostCells, shortest := 0, 0
+	mostCells := 0
+	shortest := 0
 	for first := range axes {
 		if first > 0 && !slices.Contains(start[len(axes)-first], false) {
 			continue // same result as the previous order, whose first axis already has all values
@@ -90,14 +91,17 @@ func largestProduct(axes Matrix, inside, outside [][]int) product {
 		for i := range axes {
 			p.widen(len(axes)-1-(first+i)%len(axes), inside, outside)
 		}
-		cells, length := 0, len(p.selector(axes).format(axes))
+		cells := 0
+		length := len(p.selector(axes).format(axes))
 		for _, c := range inside {
 			if p.contains(c) {
 				cells++
 			}
 		}
 		if cells > mostCells || cells == mostCells && length < shortest {
-			best, mostCells, shortest = p, cells, length
+			best = p
+			mostCells = cells
+			shortest = length
 		}
 	}
 	return best
@@ -146,7 +150,8 @@ func (m Matrix) Selectors(subset []Cell) (include, exclude []Selector) {
 		return nil, nil
 	}
 	in, out := m.coordinates(inside), m.coordinates(outside)
-	include, exclude = coveringSelectors(m, in, out, len(in)), coveringSelectors(m, out, in, len(out))
+	include = coveringSelectors(m, in, out, len(in))
+	exclude = coveringSelectors(m, out, in, len(out))
 	if len(include) < len(exclude) {
 		return include, nil
 	}

@@ -161,7 +161,8 @@ func TestMatch(t *testing.T) {
 // TestSelectable checks which names a selection of several images can use.
 func TestSelectable(t *testing.T) {
 	t.Parallel()
-	gateway, recovery := made(t, "edition=home,pro arch=amd64"), made(t, "media=usb,network edition=rescue")
+	gateway := made(t, "edition=home,pro arch=amd64")
+	recovery := made(t, "media=usb,network edition=rescue")
 	for _, test := range []struct {
 		matrices     []matrix.Matrix
 		args, faults string

@@ -87,7 +87,8 @@ func FuzzWorkspace(f *testing.F) {
 		}
 		for ; len(swaps) > 1; swaps = swaps[2:] {
 			if words := word.FindAllStringIndex(archive, -1); len(words) > 0 {
-				at, other := words[int(swaps[0])%len(words)], others[int(swaps[1])%len(others)]
+				at := words[int(swaps[0])%len(words)]
+				other := others[int(swaps[1])%len(others)]
 				archive = archive[:at[0]] + strings.ReplaceAll(other, "_", " ") + archive[at[1]:]
 			}
 		}

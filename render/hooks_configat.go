@@ -12,7 +12,8 @@ import (
 // not. The function returns nil if no cell produces that file, and adds faults to the report of the workspace. It is
 // not safe for concurrent use.
 func (w *Workspace) ConfigAt() func(name string) *Rendering {
-	cells, evaluated := map[string]*Cell{}, map[*Image]bool{}
+	cells := map[string]*Cell{}
+	evaluated := map[*Image]bool{}
 	return func(name string) *Rendering {
 		for _, img := range w.Images {
 			if evaluated[img] || !img.mayHaveConfigAt(name) {
@@ -52,7 +53,8 @@ func (w *Workspace) RenderAll(img *Image) (all []Rendering, complete bool) {
 	}
 	m := img.newRenderer()
 	for _, c := range cells {
-		if more := c.render(m); hasError(c.diags) {
+		more := c.render(m)
+		if hasError(c.diags) {
 			complete = false
 		} else {
 			all = append(all, more...)

@@ -31,7 +31,8 @@ func (r Rendering) Trial(layers []*Layer, params *yamltree.Node) (_ Rendering, m
 	}
 	img := *r.Cell.Image
 	c := &Cell{Image: &img, Values: r.Cell.Values, Layers: layers}
-	if img.sharedParams = nil; !params.IsNull() {
+	img.sharedParams = nil
+	if !params.IsNull() {
 		img.sharedParams = c.sharedParams(params, &img)
 	}
 	for _, l := range layers {

@@ -18,7 +18,8 @@ func TestOpenForExpandsOnlyWhatIsPlanned(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer w.Close()
-	plan, other := w.Plan(s), w.Image("gateway")
+	plan := w.Plan(s)
+	other := w.Image("gateway")
 	if len(plan.Cells) != 2 || len(w.Image("recovery").Cells) != 2 || other.Cells != nil {
 		t.Errorf("%d cells are planned, and the other image has %d", len(plan.Cells), len(other.Cells))
 	}

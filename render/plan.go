@@ -177,7 +177,8 @@ func ShardOf(count, k, n int) (from, to int) {
 // shard has neighboring outputs, which share most of their work. A cell whose outputs are unknown because of a fault
 // counts as one output.
 func (plan *Plan) Shard(k, n int) int {
-	plan.sharded, plan.narrowed = true, true
+	plan.sharded = true
+	plan.narrowed = true
 	total := 0
 	for _, c := range plan.Cells {
 		total += max(len(c.Outputs), 1)

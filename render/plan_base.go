@@ -25,14 +25,16 @@ type ResolvedBase struct {
 
 // ResolvedBase returns the base of the cell. It is the zero value if `base` is missing or incomplete.
 func (c *Cell) ResolvedBase() ResolvedBase {
-	oci, release := c.base.Get("oci"), c.base.Get("azureLinux")
+	oci := c.base.Get("oci")
+	release := c.base.Get("azureLinux")
 	if name := scalarText(c.base.Get("path")); name != "" {
 		return ResolvedBase{Path: relpath.Resolve(c.Image.Dir, name)}
 	}
 	if uri := cmp.Or(scalarText(oci), scalarText(oci.Get("uri"))); uri != "" {
 		return ResolvedBase{Image: ic.OCIImage(uri)}
 	}
-	variant, version := scalarText(release.Get("variant")), scalarText(release.Get("version"))
+	variant := scalarText(release.Get("variant"))
+	version := scalarText(release.Get("version"))
 	if variant != "" && version != "" {
 		return ResolvedBase{Image: ic.AzureLinuxImage(variant, version)}
 	}
@@ -70,7 +72,8 @@ func (c *Cell) resolveBaseAndArch() {
 	axis, hasAxis := c.Values.Value(matrix.ArchAxis)
 	banned := bannedInBase
 	if hasAxis {
-		c.Arch, banned = axis, bannedInOutputs
+		c.Arch = axis
+		banned = bannedInOutputs
 	}
 	if c.base = c.mergedSetup().Get("base"); c.base.Has(yamltree.HasTemplate) {
 		c.base = c.fill(c.base, "base", c.withoutInputs(c.names("", banned)))
@@ -92,7 +95,9 @@ func (c *Cell) resolveBaseAndArch() {
 
 // baseArch returns the architecture that `base` implies and the node that implies it. arch is "" if there is none.
 func (c *Cell) baseArch() (arch string, at *yamltree.Node) {
-	ref, explicit, platform := c.base.Get("ref"), c.base.Get("arch"), c.base.Get("oci").Get("platform")
+	ref := c.base.Get("ref")
+	explicit := c.base.Get("arch")
+	platform := c.base.Get("oci").Get("platform")
 	switch {
 	case !ref.IsNull():
 		if arch := c.Image.w.Slot(ref.Value).Get("arch"); !arch.IsNull() {
@@ -116,7 +121,8 @@ func (c *Cell) baseArch() (arch string, at *yamltree.Node) {
 // archOfSlug returns the architecture in slug: the value of the `arch` axis, else the component before the format. It
 // returns "" if that is no architecture, or if the image is unknown.
 func (w *Workspace) archOfSlug(slug string) string {
-	img, words := w.Image(matrix.Image(slug)), strings.Split(slug, "_")
+	img := w.Image(matrix.Image(slug))
+	words := strings.Split(slug, "_")
 	if img == nil || len(words) < 3 {
 		return ""
 	}

@@ -37,7 +37,8 @@ func (c *Cell) checkExtraParams() {
 	const help = "write `- { param: --FLAG, value: VALUE }`, or `- { param: --FLAG }` for a flag without a value"
 	for _, item := range c.mapList(c.setup, extraParamsKey, "an item of `extraParams`", help) {
 		c.checkKeys(item, extraParamsKey, extraParamKeys)
-		param, value := c.get(item, "param", yamltree.Scalar), c.get(item, "value", yamltree.Scalar)
+		param := c.get(item, "param", yamltree.Scalar)
+		value := c.get(item, "value", yamltree.Scalar)
 		switch {
 		case scalarText(param) == "" && !extraParamKeys.hasTypoOf(item, "param"):
 			c.fail(CodeMissingKey, item, "an item of `extraParams` needs a `param`", help)

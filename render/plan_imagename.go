@@ -36,7 +36,8 @@ func (c *Cell) imageName(o Output) string {
 	if n == nil {
 		return ""
 	}
-	before, extension := len(c.diags), o.extension()
+	before := len(c.diags)
+	extension := o.extension()
 	name, isComplete := strings.CutSuffix(c.fill(n, "imageName", c.OutputNames(o)).Value, extension)
 	if !isComplete {
 		name = strings.TrimSuffix(name, ic.Extension(o.Format))
@@ -44,7 +45,8 @@ func (c *Cell) imageName(o Output) string {
 	cannot, help := badFileName(name + extension)
 	switch {
 	case name == "":
-		cannot, help = "be empty", "write a name, or remove `imageName` to name the image after its slug"
+		cannot = "be empty"
+		help = "write a name, or remove `imageName` to name the image after its slug"
 	case strings.Contains(name, "/"):
 		help = "remove it; use `--images-dir` to choose the directory of the images"
 	}
@@ -61,7 +63,8 @@ func (w *Workspace) checkImageNames() {
 	if !slices.ContainsFunc(w.Images, func(img *Image) bool { return img.ImageName() != nil }) {
 		return // images are named after slugs, which are unique
 	}
-	first, reported := map[string]Rendering{}, map[*yamltree.Node]bool{}
+	first := map[string]Rendering{}
+	reported := map[*yamltree.Node]bool{}
 	for _, img := range w.Images {
 		for _, r := range w.outputsOf(img) {
 			name := r.Output.ImageFile()

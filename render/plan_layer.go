@@ -151,7 +151,8 @@ func (img *Image) addLayer(l *Layer, root *yamltree.Node, f *faults) {
 	l.sections = img.sectionsOf(root, f)
 	for phase := range l.parts {
 		p := img.newPart(l, phase, nil)
-		l.parts[phase], l.Includes = p, append(l.Includes, p.includes...)
+		l.parts[phase] = p
+		l.Includes = append(l.Includes, p.includes...)
 		f.add(img.withoutFollowUpErrors(p.faults)...)
 	}
 	img.layers = append(img.layers, l)
@@ -168,7 +169,8 @@ func (img *Image) newPart(l *Layer, phase int, c *Cell) *layerPart {
 		if (name == "config") != (phase == configPhase) {
 			continue
 		}
-		doc, f := directives.Document{Root: e.Value}, faults{}
+		doc := directives.Document{Root: e.Value}
+		f := faults{}
 		if slices.Contains(includableSections, name) {
 			doc, f.diags = img.includer.Include(e.Value, img.pathNames(name, c))
 		}
@@ -264,7 +266,8 @@ func (p *layerPart) variantFor(c *Cell, l *Layer, phase int) *layerPart {
 	if p.variantIndex == nil {
 		p.variantIndex = map[string][]*layerPart{}
 	}
-	p.variants, p.variantIndex[string(values)] = append(p.variants, v), append(p.variantIndex[string(values)], v)
+	p.variants = append(p.variants, v)
+	p.variantIndex[string(values)] = append(p.variantIndex[string(values)], v)
 	return v
 }
 

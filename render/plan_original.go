@@ -24,7 +24,8 @@ func (plan *Plan) warnOfOriginalOrder() {
 			continue
 		}
 		if c.Image != img {
-			img, mergers = c.Image, [2]*directives.Merger{setupPhase: directives.New(nil), configPhase: c.Image.Merger()}
+			img = c.Image
+			mergers = [2]*directives.Merger{setupPhase: directives.New(nil), configPhase: c.Image.Merger()}
 		}
 		for phase, m := range mergers {
 			if first, second := c.orderSensitiveLayers(m, phase); first != nil {
@@ -57,7 +58,8 @@ func (c *Cell) orderSensitiveLayers(m *directives.Merger, phase int) (first, sec
 	layers := slices.Clone(c.Layers)
 	for end := range layers { // sort by swapping neighbors, until a swap changes the data
 		for i := end; i > 0 && originalOrder(layers[i-1], layers[i]) > 0; i-- {
-			if layers[i-1], layers[i] = layers[i], layers[i-1]; differs(layers) {
+			layers[i-1], layers[i] = layers[i], layers[i-1]
+			if differs(layers) {
 				return layers[i], layers[i-1]
 			}
 		}

@@ -50,7 +50,8 @@ type stream struct {
 
 // renderCell renders s.Cells[i] with the renderer of worker, and calls Inspect and visit for each of its configs.
 func (s *stream) renderCell(worker, i int) {
-	c, m := s.Cells[i], &s.renderers[worker]
+	c := s.Cells[i]
+	m := &s.renderers[worker]
 	if m.image != c.Image {
 		*m = *c.Image.newRenderer()
 		m.Observe = s.Observe
@@ -68,7 +69,8 @@ func (s *stream) renderCell(worker, i int) {
 		s.visit(worker, s.offsets[i]+j, r)
 	}
 	if s.Lean && c.setup != nil {
-		c.setup, c.setupDropped = nil, true
+		c.setup = nil
+		c.setupDropped = true
 	}
 }
 

@@ -53,8 +53,11 @@ type picker struct {
 // later, when the cells are known.
 func (w *Workspace) newPicker(s Selection) *picker {
 	p := &picker{unmatched: map[string]bool{}, report: cmp.Or(s.Faults, w.report)}
-	p.names, p.slugs = w.resolveNames(s.Names, true, p), w.resolveNames(s.Slugs, false, p)
-	p.nameImages, p.slugImages, p.byStem = imagesOf(p.names), imagesOf(p.slugs), map[string][]string{}
+	p.names = w.resolveNames(s.Names, true, p)
+	p.slugs = w.resolveNames(s.Slugs, false, p)
+	p.nameImages = imagesOf(p.names)
+	p.slugImages = imagesOf(p.slugs)
+	p.byStem = map[string][]string{}
 	for _, arg := range p.slugArgs {
 		stem := matrix.Stem(matrix.Image(arg.Value), w.Image(matrix.Image(arg.Value)).valuesOf(arg.Value))
 		p.byStem[stem] = append(p.byStem[stem], arg.Value)
@@ -88,7 +91,8 @@ func (w *Workspace) resolveNames(args []Arg, allowImages bool, p *picker) map[st
 				"names cannot have wildcards; select cells with `--select AXIS=VALUE`, and see `tailor matrix` for the values"))
 		case w.Slug(arg.Value) != "":
 			arg.Value = w.Slug(arg.Value)
-			found[arg.Value], p.unmatched[arg.Value] = true, true
+			found[arg.Value] = true
+			p.unmatched[arg.Value] = true
 			p.slugArgs = append(p.slugArgs, arg)
 		case !w.unreadable: // else it may be the name of an image that could not be read
 			p.report.Add(w.unknownName(arg))
@@ -239,7 +243,8 @@ func (p *picker) skips(c *Cell) bool {
 
 // reportUnknownSlugs reports slugs that no cell has. It does not report slugs that the rest of the selection excludes.
 func (w *Workspace) reportUnknownSlugs(p *picker) {
-	slugs, known := map[*Image][]string{}, map[string]bool{}
+	slugs := map[*Image][]string{}
+	known := map[string]bool{}
 	for _, arg := range p.slugArgs {
 		img := w.ImageOf(arg.Value)
 		if !p.unmatched[arg.Value] || img.broken {
@@ -248,7 +253,8 @@ func (w *Workspace) reportUnknownSlugs(p *picker) {
 		if slugs[img] == nil {
 			for _, c := range w.Evaluate(img) {
 				for _, o := range c.Outputs {
-					slugs[img], known[o.Slug] = append(slugs[img], o.Slug), true
+					slugs[img] = append(slugs[img], o.Slug)
+					known[o.Slug] = true
 				}
 			}
 		}
@@ -269,7 +275,8 @@ func (w *Workspace) emptySelection(s Selection) diag.Diagnostic {
 	at := args[0].Span
 	for _, arg := range args {
 		if arg.Span.File == at.File {
-			at.Start, at.End = min(at.Start, arg.Span.Start), max(at.End, arg.Span.End)
+			at.Start = min(at.Start, arg.Span.Start)
+			at.End = max(at.End, arg.Span.End)
 		}
 	}
 	help := "a cell must match all names and flags at once; `tailor matrix` lists the cells with their values"

@@ -49,13 +49,15 @@ func (w *Workspace) slugsOf(word string) []string {
 // all slugs if no image directory is a suffix.
 func (w *Workspace) narrowByDir(slugs []string, dir string) []string {
 	dir, _ = filepath.Abs(dir)
-	best, longest := slugs, 0
+	best := slugs
+	longest := 0
 	for i, slug := range slugs {
 		img := w.Image(matrix.Image(slug))
 		switch {
 		case !strings.HasSuffix(filepath.ToSlash(dir), "/"+img.Dir):
 		case len(img.Dir) > longest:
-			best, longest = slugs[i:i+1:i+1], len(img.Dir)
+			best = slugs[i : i+1 : i+1]
+			longest = len(img.Dir)
 		case len(img.Dir) == longest:
 			best = append(best, slug)
 		}
@@ -141,7 +143,8 @@ func (w *Workspace) unknownFile(arg Arg) diag.Diagnostic {
 			diag.Count(len(slugs), "config")+" have the file name `"+path.Base(arg.Value)+"`",
 			"add the directory of the image, or use one of the slugs "+diag.ListAtMost(slugs, 4))
 	}
-	names, help := w.indexFileNames(), "`tailor slugs` lists the cells"
+	names := w.indexFileNames()
+	help := "`tailor slugs` lists the cells"
 	if near := diag.Nearest(layout.Stem(path.Base(arg.Value)), slices.Sorted(maps.Keys(names.slugs))); near != "" {
 		help = "did you mean `" + near + path.Ext(arg.Value) + "`?"
 	}

@@ -42,14 +42,16 @@ func (plan *Plan) describeCells(names []string) string {
 	if plan.index.cellCount != len(plan.Cells) {
 		plan.index = indexCells(plan.Cells)
 	}
-	name, seen := matrix.Image(names[0]), make(map[*Cell]bool, len(names))
+	name := matrix.Image(names[0])
+	seen := make(map[*Cell]bool, len(names))
 	var subset []matrix.Cell
 	for _, slug := range names {
 		if matrix.Image(slug) != name {
 			return ""
 		}
 		if c := plan.index.byName[slug]; c != nil && !seen[c] {
-			subset, seen[c] = append(subset, c.Values), true
+			subset = append(subset, c.Values)
+			seen[c] = true
 		}
 	}
 	img := plan.index.images[plan.w.Image(name)]

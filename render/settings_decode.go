@@ -98,7 +98,8 @@ func (f *faults) checkKeys(n *yamltree.Node, name string, k keySpec) *yamltree.N
 
 // unknownKeyHelp returns the help for the error about e, an entry with an unknown key.
 func (k keySpec) unknownKeyHelp(e yamltree.Entry) string {
-	key, hasConfig := e.Key.Name, slices.Contains(k.names, "config")
+	key := e.Key.Name
+	hasConfig := slices.Contains(k.names, "config")
 	switch movedTo, isMoved := k.moved[key]; {
 	case isMoved:
 		return "`" + key + "` belongs in " + movedTo
@@ -161,12 +162,14 @@ func (f *faults) expectKind(want yamltree.Kind, n *yamltree.Node, name string) b
 	if n.Kind == want && !n.IsNull() {
 		return true
 	}
-	kind, help := want.String(), "write keys and values below `"+name+":`"
+	kind := want.String()
+	help := "write keys and values below `" + name + ":`"
 	switch want {
 	case yamltree.List:
 		help = "write `" + name + ": [...]`, or one `- ` line for each item"
 	case yamltree.Scalar:
-		kind, help = "string", "write `"+name+": VALUE` on one line"
+		kind = "string"
+		help = "write `" + name + ": VALUE` on one line"
 	case yamltree.Map:
 		examples := map[string]string{"base": "path: core.vhdx", "matrix": "edition: [home, pro]", "params": "size: 4G"}
 		if examples[name] != "" {

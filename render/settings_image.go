@@ -203,7 +203,8 @@ func (f *faults) decodeMatrix(n *yamltree.Node, img *Image) {
 	before := len(f.diags)
 	if n := f.get(n, "matrix", yamltree.Map); n != nil {
 		for _, e := range n.Entries {
-			items, name := e.Value.Items, e.Key.Name
+			items := e.Value.Items
+			name := e.Key.Name
 			if slices.Contains(selectorsKeys.names, name) && len(items) > 0 && items[0].Kind == yamltree.Map { // GitHub syntax
 				f.failAt(CodeUnknownKey, e.Key.Span, "`"+name+"` is not an axis",
 					"write `selectors: { "+name+": [...] }` next to `matrix:`")

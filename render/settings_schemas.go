@@ -67,7 +67,8 @@ func (i *Image) schemas() (all []*configschema.Schema) {
 func (i *Image) SchemaDefines(at directives.Path) (key, values bool) {
 	for _, s := range i.schemas() {
 		hasKey, hasValues := s.Defines(at)
-		key, values = key || hasKey, values || hasValues
+		key = key || hasKey
+		values = values || hasValues
 	}
 	return key, values
 }

@@ -79,7 +79,8 @@ func (w *Workspace) openWorkspaceFile(name string) {
 	incomplete := len(f.diags) > before || workspaceKeys.hasTypoOf(root, "params", "baseImages", "merge")
 	w.Settings = w.decodeSettings(root, &f)
 	w.report.Off = f.warnings(root)
-	w.policies, w.generated = f.policies(root), f.generated(root, ".")
+	w.policies = f.policies(root)
+	w.generated = f.generated(root, ".")
 	w.checks, w.filePatterns = f.checks(root)
 	before = len(f.diags)
 	images := f.checkKeys(root.Get("images"), "images", imagesKeys)
@@ -119,7 +120,8 @@ func (f *faults) baseImages(root *yamltree.Node) []*yamltree.Node {
 			f.expectArch(arch)
 		}
 		if name := n.Get("name"); !name.IsNull() && name.Kind == yamltree.Scalar {
-			out, names = append(out, n), append(names, scalarArg(name))
+			out = append(out, n)
+			names = append(names, scalarArg(name))
 		}
 	}
 	f.checkUnique(names, "two base images are named `%s`", "rename one of them")
@@ -164,7 +166,8 @@ func (w *Workspace) decodeSettings(root *yamltree.Node, f *faults) Settings {
 	}
 	if s.BundleRoot == "." {
 		s.BundleRoot = ""
-	} else if n := render.Get("bundleRoot"); strings.ReplaceAll(s.BundleRoot+"/", "../", "") != "" {
+	} else if strings.ReplaceAll(s.BundleRoot+"/", "../", "") != "" {
+		n := render.Get("bundleRoot")
 		f.fail(CodeBadValue, n, "`bundleRoot` cannot be `"+n.Value+"`",
 			"write a directory that contains the workspace, such as `..`")
 	}
@@ -254,7 +257,8 @@ func (f *faults) policies(root *yamltree.Node) []directives.Policy {
 		}
 		scalar := f.choice(n, "scalar", []string{"last", "conflict"}, "`scalar` cannot be",
 			"write `scalar: last`, or `scalar: conflict`, which is the default")
-		r.HasScalar, r.Last = scalar != "", scalar == "last"
+		r.HasScalar = scalar != ""
+		r.Last = scalar == "last"
 		switch {
 		case len(f.diags) > before && r.At != nil: // the run fails anyway: suppress follow-up conflicts at this path
 			out = append(out, directives.Policy{At: r.At, Span: r.Span, HasScalar: true, Last: true})
@@ -284,7 +288,8 @@ func (f *faults) decodeListPolicy(n *yamltree.Node, r *directives.Policy) {
 		f.expectOneOf(n, listPolicyValues, "`list` cannot be", "the values are "+diag.List(listPolicyValues))
 		return
 	}
-	r.List, r.Keys = directives.ListKey, strings.Split(names, "+")
+	r.List = directives.ListKey
+	r.Keys = strings.Split(names, "+")
 	if slices.Contains(r.Keys, "") {
 		f.fail(CodeBadValue, n, "`list: "+n.Value+"` needs a key",
 			"write `list: key:id`, or `list: key:type+name` for two keys")

@@ -145,14 +145,16 @@ func open(ctx context.Context, place Place, o OpenOptions, report *diag.Report) 
 		// Images that share a directory each have all of its fragments.
 		found, faults := fragments.Discover(f, img.fragmentInfo())
 		w.report.Add(img.withoutFollowUpErrors(faults)...)
-		img.Fragments, img.broken = found, img.broken || hasError(faults) || w.cellCount > maxCells
+		img.Fragments = found
+		img.broken = img.broken || hasError(faults) || w.cellCount > maxCells
 	}
 	return w, nil
 }
 
 // buildIndexes indexes the images and the `baseImages` entries by name. Of two with the same name, the first wins.
 func (w *Workspace) buildIndexes() {
-	w.imagesByName, w.slots = map[string]*Image{}, map[string]*yamltree.Node{}
+	w.imagesByName = map[string]*Image{}
+	w.slots = map[string]*yamltree.Node{}
 	for _, img := range slices.Backward(w.Images) {
 		w.imagesByName[img.Name] = img
 	}

@@ -91,7 +91,8 @@ func (f *files) read(name string) ([]byte, fs.FileInfo, error) {
 
 // readFault makes the error about a file that cannot be read.
 func readFault(name string, err error) diag.Diagnostic {
-	cause, help := diag.Cause(err), ""
+	cause := diag.Cause(err)
+	help := ""
 	if Escapes(err) {
 		cause = "it is outside the workspace"
 		help = "move the file into the workspace, because tailor does not follow absolute links or links that leave it"

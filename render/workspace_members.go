@@ -35,7 +35,8 @@ func (w *Workspace) memberDirs(images *yamltree.Node, f *faults) []string {
 		case !f.expectLocalGlob(m):
 		case strings.ContainsAny(dir, `*?[{`):
 			with, without := w.globMembers(dir)
-			dirs, nonImages = append(dirs, with...), append(nonImages, without...)
+			dirs = append(dirs, with...)
+			nonImages = append(nonImages, without...)
 			if len(with)+len(without) == 0 && !m.Span.IsZero() {
 				f.warnUnmatchedEntry(m, "this pattern matches nothing", diag.Nearest(dir, w.siblingPatterns(dir)))
 			}

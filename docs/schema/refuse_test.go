@@ -359,7 +359,8 @@ func TestRefused(t *testing.T) {
 
 // kind is the schema of a file, "" for a file that is included.
 func kind(name string) string {
-	base, dir := path.Base(name), path.Base(path.Dir(name))
+	base := path.Base(name)
+	dir := path.Base(path.Dir(name))
 	switch {
 	case base == "tailor.yaml" || base == "image.yaml":
 		return base[:len(base)-len(".yaml")]

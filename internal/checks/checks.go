@@ -156,7 +156,8 @@ func (c Config) label(path yamltree.Path, n *yamltree.Node, text string) diag.La
 	if len(path) == 0 || n.Span.File == nil {
 		return at
 	}
-	at.Span, at.Via = n.Shown(c.keyAt(path)), n.Via.Sites()
+	at.Span = n.Shown(c.keyAt(path))
+	at.Via = n.Via.Sites()
 	return at
 }
 

@@ -96,7 +96,8 @@ func (c Config) missingFault(r *Rule, path yamltree.Path, n *yamltree.Node, want
 	d.Labels = []diag.Label{c.label(path, n, text), {Span: r.Span, Text: "required here"}}
 	if unset := c.Unset(append(slices.Clip(path), want)); unset != nil {
 		text := "removed here (" + c.Reason(unset) + ")"
-		d.Help, d.Labels[0].Text = "remove the `$unset`, or set the value in a later fragment", ""
+		d.Help = "remove the `$unset`, or set the value in a later fragment"
+		d.Labels[0].Text = ""
 		d.Labels = append(d.Labels, diag.Label{Span: unset.Span, Text: text, Via: unset.Via.Sites()})
 	}
 	return d

@@ -23,7 +23,8 @@ func Fits(c Config, r *Rule) []diag.Diagnostic {
 
 // violationFault converts v, a violation of r's schema, to a fault that points at the wrong key or value.
 func (c Config) violationFault(r *Rule, v configschema.Violation) diag.Diagnostic {
-	root, n := yamltree.Path{}.Key("config"), c.Tree.At(v.Path)
+	root := yamltree.Path{}.Key("config")
+	n := c.Tree.At(v.Path)
 	at := c.label(v.Path, n, "")
 	if key := c.keyAt(v.Path); v.AtKey && key != nil && !key.Span.IsZero() {
 		if key.Span.File != at.Span.File { // the value comes from another file

@@ -16,7 +16,8 @@ func (s *run) add(ctx context.Context) error {
 // printSummary records the diagnostics of a command that edits sources, and prints what it did and which commands the
 // user may run next.
 func (s *run) printSummary(summary *engine.Summary, diags engine.Diagnostics) error {
-	if s.diags = diags; summary == nil {
+	s.diags = diags
+	if summary == nil {
 		return nil
 	}
 	for _, paragraph := range strings.SplitAfter(summary.Text, "\n\n") {

@@ -26,7 +26,8 @@ func (s *run) printFixSteps(r *engine.Rendered, foreign int) {
 			filesByState[d.State] = append(filesByState[d.State], filepath.Join(r.Dir, d.Path))
 		}
 	}
-	hasQuestions, deleted := s.printQuestions(r), filesByState[output.FileDeleted]
+	hasQuestions := s.printQuestions(r)
+	deleted := filesByState[output.FileDeleted]
 	s.printStep("deleted", deleted, "to remove the variant too, run `"+s.commandForExport("absorb", deleted...)+"`")
 	if !hasQuestions && len(conflicted)+len(filesByState[output.FileEdited])+len(filesByState[output.BothChanged]) == 0 {
 		also := ""

@@ -49,7 +49,8 @@ func (s *run) printCounts(changes *output.Changes, classify func(*output.Change)
 	counts := map[string]map[string]int{"": {}} // by image ("" for assets) and category
 	for _, ch := range changes.Files {
 		if counts[ch.Image] == nil {
-			images, counts[ch.Image] = append(images, ch.Image), map[string]int{}
+			images = append(images, ch.Image)
+			counts[ch.Image] = map[string]int{}
 		}
 		if ch.Status != output.Stale && ch.Status != output.EditedStale {
 			counts[ch.Image]["all"]++

@@ -8,9 +8,11 @@ import (
 )
 
 func (s *run) clean(ctx context.Context) error {
-	verb, summary := "deleted", "freed "
+	verb := "deleted"
+	summary := "freed "
 	if s.isOn("dry-run") {
-		verb, summary = "would delete", "would free "
+		verb = "would delete"
+		summary = "would free "
 	}
 	deleted, ok := callEngine(ctx, s, engine.Clean, engine.CleanOptions{
 		Images: s.flagValue("images-dir"), Logs: s.flagValue("log-dir"), Program: s.imageCustomizer(),

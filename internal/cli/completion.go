@@ -85,7 +85,8 @@ func (s *run) completePosArg(current string) shell.Answer {
 
 // completeBySpec completes a positional argument from the argSpecs of the command.
 func (s *run) completeBySpec(current string) shell.Answer {
-	specs, n := s.cmd.argSpecs, len(s.posArgs)
+	specs := s.cmd.argSpecs
+	n := len(s.posArgs)
 	if n < len(specs) || len(specs) > 0 && specs[len(specs)-1].repeats {
 		return s.completeKind(strings.Join(specs[min(n, len(specs)-1)].choices(), "|"), current)
 	}
@@ -190,7 +191,8 @@ func (s *run) completeKind(kind, current string) (a shell.Answer) {
 			a.Candidates = append(a.Candidates, completeRevision(w, current)...)
 		}
 	})
-	a.Dirs, a.Files = strings.HasSuffix(kind, "REV|DIR"), strings.HasSuffix(kind, "REV|FILE")
+	a.Dirs = strings.HasSuffix(kind, "REV|DIR")
+	a.Files = strings.HasSuffix(kind, "REV|FILE")
 	return a
 }
 

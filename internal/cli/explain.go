@@ -19,7 +19,8 @@ func (s *run) explain(ctx context.Context) error {
 		return nil
 	}
 	p := e.Printer
-	p.Color, p.JSON = s.useColor(s.streams.Out), s.flagValue("format") == "json"
+	p.Color = s.useColor(s.streams.Out)
+	p.JSON = s.flagValue("format") == "json"
 	switch {
 	case s.isOn("with-config"):
 		return p.Configs(s.colorOut(), e.Cells, e.Renderings)

@@ -29,11 +29,14 @@ func (g *suggester) guessFlag(t typedFlag) guessedFlag {
 	next := slices.IndexFunc(g.args, func(n render.Arg) bool { return n.Span.Start == t.typed.Span.End+1 })
 	switch {
 	case t.value.Span != t.typed.Span:
-		f.value, f.hasValue = t.value.Value, !t.value.Span.IsZero()
+		f.value = t.value.Value
+		f.hasValue = !t.value.Span.IsZero()
 	case f.name != t.typed.Value: // as in `-j4`
-		f.value, f.hasValue = t.typed.Value[len(f.name):], true
+		f.value = t.typed.Value[len(f.name):]
+		f.hasValue = true
 	case next >= 0 && g.cmd.findFlag(f.name) == nil && g.isValueOf(f.name, g.args[next].Value):
-		f.value, f.hasValue = g.args[next].Value, true
+		f.value = g.args[next].Value
+		f.hasValue = true
 		f.span.End = g.args[next].Span.End
 		g.args = slices.Delete(g.args, next, next+1)
 	}
@@ -130,7 +133,8 @@ func isOutputPath(value string) bool {
 // flagHelp returns the help for the i-th flag on the line if it belongs to another tool or is named after an axis, and
 // otherwise "". It suggests a line only if that does what the flag asks for.
 func (g *suggester) flagHelp(i int) string {
-	c, changes := g.cmd, slices.Clone(g.workspaceChange)
+	c := g.cmd
+	changes := slices.Clone(g.workspaceChange)
 	if c == g.root {
 		c = g.findCommand("render")
 		changes = append(changes, change{with: []string{c.Name}})

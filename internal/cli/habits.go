@@ -67,11 +67,13 @@ func (g *suggester) readWorkspace(w *render.Workspace) {
 	slugs := map[string]bool{}
 	for _, c := range w.Plan(render.Selection{}).Cells {
 		for _, o := range c.Outputs {
-			if slugs[o.Slug] = true; g.exampleSlug != "" {
+			slugs[o.Slug] = true
+			if g.exampleSlug != "" {
 				continue
 			}
 			dir := relpath.Resolve(w.Dir(), cmp.Or(w.Settings.ExportDir, c.Image.Dir))
-			if g.exampleSlug = o.Slug; exists(filepath.Join(dir, o.File)) ||
+			g.exampleSlug = o.Slug
+			if exists(filepath.Join(dir, o.File)) ||
 				exists(filepath.Join(w.Dir(), render.OutputManifest)) {
 				g.writeCommand = "export"
 			}

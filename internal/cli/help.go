@@ -36,11 +36,13 @@ func (c *command) helpText() (summary, description string) {
 
 // prepareHelp fills in the help texts of s.cmd for urfave/cli. The help of the root command also lists all commands.
 func (s *run) prepareHelp() {
-	c, text := s.cmd, helpTemplate
+	c := s.cmd
+	text := helpTemplate
 	c.Usage, c.Description = c.helpText()
 	c.ArgsUsage = c.argsUsage()
 	if c == s.root {
-		c.ArgsUsage, text = "COMMAND", text+"\nCOMMANDS:\n"+s.formatCommandGroups()
+		c.ArgsUsage = "COMMAND"
+		text += "\nCOMMANDS:\n" + s.formatCommandGroups()
 	}
 	rows := make([][2]string, len(c.listedFlags))
 	for i, f := range c.listedFlags {

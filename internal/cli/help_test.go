@@ -37,7 +37,8 @@ func TestHelpHasExamples(t *testing.T) {
 			if m[2] < 0 {
 				continue
 			}
-			if at := m[2] - m[0]; column == 0 {
+			at := m[2] - m[0]
+			if column == 0 {
 				column = at
 			} else if at != column {
 				t.Errorf("the help of %s has words in columns %d and %d:\n%s", name, column, at, text[m[0]:m[1]])

@@ -32,19 +32,23 @@ type typedFlag struct {
 // such as `-o`, or nil, and takesJobs reports whether a command has the flag `-j`.
 func splitCommandLine(words []string, findFlag func(string) flag, takesJobs func(command string) bool) commandLine {
 	text := strings.Join(append([]string{"tailor"}, words...), " ")
-	l, start := commandLine{words: words, file: source.NewCommandLine(text), argsBeforeDashes: -1}, len("tailor ")
+	l := commandLine{words: words, file: source.NewCommandLine(text), argsBeforeDashes: -1}
+	start := len("tailor ")
 	for _, text := range words {
 		word := render.Arg{Value: text, Span: l.file.Span(start, start+len(text))}
 		name, _, _ := strings.Cut(text, "=")
 		switch {
 		case l.argsBeforeDashes < 0 && text == "--":
-			l.argsBeforeDashes, l.awaitsValue = len(l.posArgs), false
+			l.argsBeforeDashes = len(l.posArgs)
+			l.awaitsValue = false
 		case l.awaitsValue && findFlag(name) == nil:
-			l.flags[len(l.flags)-1].value, l.awaitsValue = word, false
+			l.flags[len(l.flags)-1].value = word
+			l.awaitsValue = false
 		case l.argsBeforeDashes < 0 && text != "-j" && strings.TrimRight(text, "0123456789") == "-j" &&
 			takesJobs(l.command.Value):
 			l.addFlag(render.Arg{Value: "-j", Span: word.Part(0, 2)}, findFlag("-j")) // `-j4`, as for make
-			l.flags[len(l.flags)-1].value, l.awaitsValue = render.Arg{Value: text[2:], Span: word.Part(2, len(text))}, false
+			l.flags[len(l.flags)-1].value = render.Arg{Value: text[2:], Span: word.Part(2, len(text))}
+			l.awaitsValue = false
 		case l.argsBeforeDashes < 0 && len(text) > 1 && text[0] == '-':
 			l.addFlag(word, findFlag(name))
 		case l.command.Span.IsZero():
@@ -61,7 +65,8 @@ func splitCommandLine(words []string, findFlag func(string) flag, takesJobs func
 func (l *commandLine) addFlag(word render.Arg, f flag) {
 	name, value, joined := strings.Cut(word.Value, "=")
 	t := typedFlag{word: word.Value, typed: render.Arg{Value: name, Span: word.Part(0, len(name))}}
-	if l.awaitsValue = !joined && f != nil && f.TakesValue(); joined {
+	l.awaitsValue = !joined && f != nil && f.TakesValue()
+	if joined {
 		t.value = render.Arg{Value: value, Span: word.Part(len(name)+1, len(word.Value))}
 	} else if !l.awaitsValue {
 		t.value = render.Arg{Value: "true", Span: word.Span}

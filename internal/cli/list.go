@@ -13,7 +13,8 @@ import (
 
 func (s *run) list(ctx context.Context) error {
 	var images []engine.ImageInfo
-	if images, s.diags = engine.List(ctx, s.options()); !s.ok() {
+	images, s.diags = engine.List(ctx, s.options())
+	if !s.ok() {
 		return nil
 	}
 	if s.flagValue("format") == "json" {

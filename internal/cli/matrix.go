@@ -65,7 +65,9 @@ func (s *run) printCells(ctx context.Context, format string) error {
 // parseShards validates `--shards` and `--ado` against format, and returns the number of shards, or 0 without
 // `--shards`.
 func (s *run) parseShards(format string) int {
-	limit, variable, shards := jobLimits[format], s.flagArg("ado"), s.flagArg("shards")
+	limit := jobLimits[format]
+	variable := s.flagArg("ado")
+	shards := s.flagArg("shards")
 	isName, _ := regexp.MatchString(`^[A-Za-z_][A-Za-z0-9_]*$`, variable.Value)
 	switch {
 	case variable.Value == "":

@@ -72,7 +72,8 @@ func (s *run) showCell(ctx context.Context, isJSON bool) error {
 	if !ok {
 		return nil
 	}
-	if e.Printer.JSON = isJSON; isJSON {
+	e.Printer.JSON = isJSON
+	if isJSON {
 		return e.Printer.Order(s.out, e.Cells)
 	}
 	return e.Printer.Configs(s.colorOut(), e.Cells, e.Renderings)

@@ -15,7 +15,10 @@ import (
 
 // watch renders after each change, and prints which files changed and what was written or removed.
 func (s *run) watch(ctx context.Context) {
-	isRerun, failed, lastProblems := false, false, "" // the state after the previous round
+	// The state after the previous round.
+	isRerun := false
+	failed := false
+	lastProblems := ""
 	s.diags = engine.Watch(ctx, s.options(), s.renderOptions(), func(round engine.Round) {
 		if r := round.Rendered; r != nil && r.Changes != nil {
 			s.printWriteSummary(r, !isRerun)
@@ -34,14 +37,17 @@ func (s *run) watch(ctx context.Context) {
 		if line != "" || problems.String() != lastProblems {
 			fmt.Fprint(s.err, problems.String()+s.err.Fit(line))
 		}
-		isRerun, failed, lastProblems = true, round.Diagnostics.Err() != nil, problems.String()
+		isRerun = true
+		failed = round.Diagnostics.Err() != nil
+		lastProblems = problems.String()
 	})
 }
 
 // describeRound returns a line with the cause and the effect of a round. It is "" if no source changed and nothing
 // happened.
 func describeRound(round engine.Round, failedBefore bool) string {
-	paths, effect := round.Sources, describeChanges(round.Rendered)
+	paths := round.Sources
+	effect := describeChanges(round.Rendered)
 	if n := len(round.Diagnostics.Errors()); n > 0 {
 		effect = "failed, " + diag.Count(n, "error")
 	}

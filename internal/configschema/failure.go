@@ -94,7 +94,8 @@ func (f failure) pickAlternative(choices [][]failure) []failure {
 			types = kind.Type{Got: k.Got, Want: append(types.Want, k.Want...)}
 			continue
 		}
-		if ofType = append(ofType, choice); !slices.ContainsFunc(choice, f.failsDiscriminator) {
+		ofType = append(ofType, choice)
+		if !slices.ContainsFunc(choice, f.failsDiscriminator) {
 			meant = append(meant, choice)
 		}
 	}

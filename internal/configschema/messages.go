@@ -61,19 +61,28 @@ func (f *schemaFiles) violations(failures []failure, tree *yamltree.Node, limit 
 
 // violation converts bad, a failure of the value n, to a Violation with a message and a help.
 func (f *schemaFiles) violation(bad failure, n *yamltree.Node) Violation {
-	v, part := Violation{Code: CodeViolation, Path: bad.path}, f.subschemaAt(bad.schemaURL)
+	v := Violation{Code: CodeViolation, Path: bad.path}
+	part := f.subschemaAt(bad.schemaURL)
 	switch k := bad.kind.(type) {
 	case *kind.AdditionalProperties:
-		v.AtKey, v.text, v.Help = true, "is not allowed: the schema has no such key", "remove it"
+		v.AtKey = true
+		v.text = "is not allowed: the schema has no such key"
+		v.Help = "remove it"
 		if known := part.Get("properties").Keys(); len(known) > 0 {
 			v.Help = diag.SuggestOrList(bad.path[len(bad.path)-1].Key, "key", known)
 		}
 	case *kind.FalseSchema, *kind.PropertyNames:
-		v.AtKey, v.text, v.Help, v.Rule = true, "is not allowed", "remove or rename it", keywordSpan(part, "")
+		v.AtKey = true
+		v.text = "is not allowed"
+		v.Help = "remove or rename it"
+		v.Rule = keywordSpan(part, "")
 	case *kind.Required:
-		v.missing, v.text, v.Help = v.missing.Key(k.Missing[0]), "is missing", "add it"
+		v.missing = v.missing.Key(k.Missing[0])
+		v.text = "is missing"
+		v.Help = "add it"
 	case *kind.Type:
-		v.text, v.Help = typeMessage(k, n), typeHelp(k.Want, n, part)
+		v.text = typeMessage(k, n)
+		v.Help = typeHelp(k.Want, n, part)
 	case *kind.Enum:
 		v.text, v.Help = enumMessage(k.Want, n)
 	case *kind.Const:
@@ -83,7 +92,9 @@ func (f *schemaFiles) violation(bad failure, n *yamltree.Node) Violation {
 	case *kind.Format:
 		v.text = "must have the format `" + k.Want + "`: " + k.Err.Error()
 	case *kind.RefCycle:
-		v.Code, v.text, v.Rule = CodeReference, "cannot be checked: a `$ref` refers to itself", keywordSpan(part, "$ref")
+		v.Code = CodeReference
+		v.text = "cannot be checked: a `$ref` refers to itself"
+		v.Rule = keywordSpan(part, "$ref")
 		v.Help = "remove that `$ref`, or move it below `properties` or `items`"
 	default:
 		if v.text = limitMessage(bad, n); v.text == "" {

@@ -56,9 +56,11 @@ func tailorFromStart(p Printer, command string) string {
 		command = p.Completer.CompleteCommand(command)
 	}
 	words := shellWord().FindAllString(command, -1)
-	rest, flags := "", ""
+	rest := ""
+	flags := ""
 	if at := slices.Index(words, "--"); at >= 0 {
-		words, rest = words[:at], " "+strings.Join(words[at:], " ")
+		rest = " " + strings.Join(words[at:], " ")
+		words = words[:at]
 	}
 	has := func(names ...string) bool {
 		return slices.ContainsFunc(words, func(word string) bool {
@@ -82,7 +84,8 @@ func tailorFromStart(p Printer, command string) string {
 // keepLocationIn applies [KeepLocation] to the help and the first line of each note of d. The other lines of a note
 // quote other programs.
 func keepLocationIn(p Printer, d Diagnostic) Diagnostic {
-	d.Help, d.Notes = KeepLocation(p, d.Help), slices.Clone(d.Notes)
+	d.Help = KeepLocation(p, d.Help)
+	d.Notes = slices.Clone(d.Notes)
 	for i, note := range d.Notes {
 		first, _, _ := strings.Cut(note, "\n")
 		d.Notes[i] = KeepLocation(p, first) + note[len(first):]

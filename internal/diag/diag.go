@@ -107,7 +107,8 @@ func Split(err error) (found []Diagnostic, rest error) {
 	if joined, ok := err.(interface{ Unwrap() []error }); ok {
 		for _, err := range joined.Unwrap() {
 			more, other := Split(err)
-			found, rest = append(found, more...), errors.Join(rest, other)
+			found = append(found, more...)
+			rest = errors.Join(rest, other)
 		}
 		return found, rest
 	}
@@ -179,7 +180,8 @@ func (r *Report) AddIn(cell string, ds ...Diagnostic) {
 			continue
 		}
 		if r.index == nil {
-			r.index, r.seenInCell = map[string]int{}, map[[2]string]bool{}
+			r.index = map[string]int{}
+			r.seenInCell = map[[2]string]bool{}
 		}
 		key := d.dedupKey()
 		i, ok := r.index[key]

@@ -34,7 +34,11 @@ func FuzzPrint(f *testing.F) {
 			middle,
 			diag.Label{Span: src.Span(end, start), Text: text},
 		)
-		d.Message, d.Path, d.Notes, d.Help, d.Cells = message, label, []string{text, label}, message, []string{label}
+		d.Message = message
+		d.Path = label
+		d.Notes = []string{text, label}
+		d.Help = message
+		d.Cells = []string{label}
 		checkShown(t, show(t, diag.Printer{}, d, d))
 		checkShown(t, show(t, diag.Printer{Format: diag.Short, Prefix: label}, d))
 		checkShown(t, show(t, diag.Printer{Format: diag.GitHub}, d))

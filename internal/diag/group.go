@@ -20,7 +20,8 @@ func mergeDuplicates(all []entry) (out []entry) {
 		key := d.Revision + " " + d.Prefix + " " + d.dedupKey()
 		i, isRepeat := first[key]
 		if !isRepeat || len(d.Labels) == 0 {
-			first[key], out = len(out), append(out, d)
+			first[key] = len(out)
+			out = append(out, d)
 			continue
 		}
 		seen := map[string]bool{}
@@ -30,7 +31,8 @@ func mergeDuplicates(all []entry) (out []entry) {
 			return was
 		})
 		if len(cells) > len(out[i].Cells) {
-			out[i].Cells, out[i].Where = cells, ""
+			out[i].Cells = cells
+			out[i].Where = ""
 		}
 	}
 	return out
@@ -39,7 +41,8 @@ func mergeDuplicates(all []entry) (out []entry) {
 // causeKey returns a key that is equal for diagnostics whose message and help differ only in the words that the message
 // quotes in backticks. Different "did you mean" suggestions give different keys.
 func (d *Diagnostic) causeKey() string {
-	parts, help := strings.Split(d.Message, "`"), strings.Split(d.Help, "`")
+	parts := strings.Split(d.Message, "`")
+	help := strings.Split(d.Help, "`")
 	for i := 1; i < len(parts); i += 2 {
 		for k := 1; k < len(help); k += 2 {
 			if strings.Contains(help[k], parts[i]) && !strings.HasSuffix(help[k-1], "did you mean ") {

@@ -66,12 +66,15 @@ func conflict() diag.Diagnostic {
 // TestText compares whole diagnostics with testdata/text.txtar.
 func TestText(t *testing.T) {
 	t.Parallel()
-	image, pro := file("gizmo/image.yaml", imageText), file("gizmo/by-edition/pro.yaml", proText)
+	image := file("gizmo/image.yaml", imageText)
+	pro := file("gizmo/by-edition/pro.yaml", proText)
 	arm65 := source.NewPath("gizmo/by-arch/arm65.yaml")
 	typed := source.NewCommandLine("render gizmmo")
-	odd, many := file("odd.yaml", oddText), file("many.yaml", strings.Repeat("a: b\n", 120)+"z: q\n")
+	odd := file("odd.yaml", oddText)
+	many := file("many.yaml", strings.Repeat("a: b\n", 120)+"z: q\n")
 	long := file("long.yaml", "list: ["+strings.Repeat("abc, ", 100)+"HERE"+strings.Repeat(", def", 100)+"]\n")
-	plain, color := diag.Printer{}, diag.Printer{Color: true}
+	plain := diag.Printer{}
+	color := diag.Printer{Color: true}
 	warning := fault(at(image, "gizmo", "text"), at(image, "name", ""))
 	warning.Severity = diag.Warning
 	words := diag.Diagnostic{
@@ -141,9 +144,13 @@ func TestText(t *testing.T) {
 
 func TestLines(t *testing.T) {
 	t.Parallel()
-	image, pro := file("gizmo/image.yaml", imageText), file("gizmo/by-edition/pro.yaml", proText)
+	image := file("gizmo/image.yaml", imageText)
+	pro := file("gizmo/by-edition/pro.yaml", proText)
 	full := fault(via(at(image, "os", "a: 50%,\nb"), pro.Find("os"), pro.Find("hostname")), at(pro, "gizmo-pro", "other"), at(pro, "os", ""))
-	full.Message, full.Notes, full.Help, full.Cells = "100% wrong\r\x1b", []string{"a\nb"}, "do: it", []string{"x", "y"}
+	full.Message = "100% wrong\r\x1b"
+	full.Notes = []string{"a\nb"}
+	full.Help = "do: it"
+	full.Cells = []string{"x", "y"}
 	warning := fault(at(image, "hostname: gizmo\n    selinux:", ""))
 	warning.Severity = diag.Warning
 	ds := []diag.Diagnostic{

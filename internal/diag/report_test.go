@@ -33,7 +33,8 @@ func TestReportCountsAFaultOnce(t *testing.T) {
 // TestReportKeepsApart checks that faults which differ in what is shown are not one.
 func TestReportKeepsApart(t *testing.T) {
 	t.Parallel()
-	image, pro := file("gizmo/image.yaml", imageText), file("gizmo/by-edition/pro.yaml", proText)
+	image := file("gizmo/image.yaml", imageText)
+	pro := file("gizmo/by-edition/pro.yaml", proText)
 	base := func() diag.Diagnostic { return fault(at(image, "os", "x"), at(pro, "os", "y")) }
 	changes := map[string]func(*diag.Diagnostic){
 		"nothing": func(*diag.Diagnostic) {},
@@ -59,7 +60,8 @@ func TestReportKeepsApart(t *testing.T) {
 // TestReportIncludes checks that a fault in a file that is included twice is one, whichever include comes first.
 func TestReportIncludes(t *testing.T) {
 	t.Parallel()
-	image, pro := file("gizmo/image.yaml", imageText), file("gizmo/by-edition/pro.yaml", proText)
+	image := file("gizmo/image.yaml", imageText)
+	pro := file("gizmo/by-edition/pro.yaml", proText)
 	first := fault(via(at(pro, "os", "x"), image.Find("os")))
 	second := fault(via(at(pro, "os", "x"), image.Find("mode")))
 	for _, both := range [][]diag.Diagnostic{{first, second}, {second, first}} {
@@ -115,7 +117,8 @@ func TestReportSeverity(t *testing.T) {
 // TestReportOrder checks that the order in which faults are found does not matter.
 func TestReportOrder(t *testing.T) {
 	t.Parallel()
-	image, pro := file("gizmo/image.yaml", imageText), file("gizmo/by-edition/pro.yaml", proText)
+	image := file("gizmo/image.yaml", imageText)
+	pro := file("gizmo/by-edition/pro.yaml", proText)
 	later := fault(at(image, "name", ""))
 	later.Code = "T0402"
 	worded := fault(at(image, "name", ""))
@@ -166,7 +169,8 @@ func TestReportMerge(t *testing.T) {
 	image := file("gizmo/image.yaml", imageText)
 	rapid.Check(t, func(t *rapid.T) {
 		off := map[diag.Code]bool{"T0999": true}
-		one, all := &diag.Report{Off: off}, &diag.Report{Off: off}
+		one := &diag.Report{Off: off}
+		all := &diag.Report{Off: off}
 		for range rapid.IntRange(0, 5).Draw(t, "parts") {
 			part := &diag.Report{Off: off}
 			for range rapid.IntRange(0, 6).Draw(t, "faults") {

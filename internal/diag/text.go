@@ -88,7 +88,8 @@ func newMark(l Label) mark {
 	offset := 0
 	if f.Kind == source.Content {
 		m.line, _ = f.Position(l.Span.Start)
-		m.lineText, offset = f.Line(m.line), f.Offset(m.line, 1)
+		m.lineText = f.Line(m.line)
+		offset = f.Offset(m.line, 1)
 	}
 	m.start = min(max(l.Span.Start-offset, 0), len(m.lineText))
 	m.end = min(max(l.Span.End-offset, m.start), len(m.lineText))
@@ -148,7 +149,8 @@ func (f *frame) writeMarkedLine(marks []mark) int {
 	n := 0
 	for n == 0 || n < len(marks) && marks[n].line == marks[0].line && marks[n].start <= w.to {
 		m := &marks[n]
-		m.start, m.end = w.column(m.start), max(w.column(m.end), w.column(m.start)+1)
+		m.end = max(w.column(m.end), w.column(m.start)+1)
+		m.start = w.column(m.start)
 		n++
 	}
 	f.drawMarks(marks[:n])
@@ -164,7 +166,8 @@ func (f *frame) drawMarks(marks []mark) {
 	for _, m := range slices.SortedStableFunc(slices.Values(marks), byLength) { // short marks cover long ones
 		sign := byte('-')
 		if m.primary {
-			sign, color = '^', f.accent
+			sign = '^'
+			color = f.accent
 		}
 		underline = append(underline, strings.Repeat(" ", max(0, m.end-len(underline)))...)
 		for i := m.start; i < m.end; i++ {
@@ -238,7 +241,8 @@ func (f *frame) windowAt(line string, at int) window {
 	for from > 0 && !utf8.RuneStart(line[from]) {
 		from--
 	}
-	to, maxRunes := from, maxLineRunes
+	to := from
+	maxRunes := maxLineRunes
 	if from > 0 {
 		maxRunes -= len(ellipsis)
 	}

@@ -16,7 +16,8 @@ func Chain(name string, read func(name string) *yamltree.Node) (chain []*yamltre
 		chain = append(chain, config)
 		EachPath(config, func(n, _ *yamltree.Node, use Use) {
 			if base := path.Join(path.Dir(name), n.Value); use == BaseConfig && !path.IsAbs(n.Value) && !seen[base] {
-				stack, seen[base] = append(stack, base), true
+				stack = append(stack, base)
+				seen[base] = true
 			}
 		})
 	}

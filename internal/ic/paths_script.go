@@ -146,12 +146,15 @@ func afterVariable(word string) (rest string, ok bool) {
 // add records p if it is a plausible literal path, and its prefix if the script computes the rest. It skips duplicates.
 func (s *scriptScan) add(p ScriptPath) {
 	if start, ok := p.computedPrefix(); ok && !s.seen[start] {
-		s.seen[start], s.paths = true, append(s.paths, start)
+		s.seen[start] = true
+		s.paths = append(s.paths, start)
 	}
 	isNamed := strings.ContainsFunc(p.Path, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) })
 	isLiteral := p.Mounted || !strings.Contains(p.Path, "$") // a name may have a `$`
-	if p.Path = path.Join(".", p.Path); isNamed && isLiteral && !s.seen[p] {
-		s.seen[p], s.paths = true, append(s.paths, p)
+	p.Path = path.Join(".", p.Path)
+	if isNamed && isLiteral && !s.seen[p] {
+		s.seen[p] = true
+		s.paths = append(s.paths, p)
 	}
 }
 
@@ -159,11 +162,13 @@ func (s *scriptScan) add(p ScriptPath) {
 // `files/$name`. It returns false if nothing is computed, or if p is FileOnly and the prefix has no directory.
 func (p ScriptPath) computedPrefix() (ScriptPath, bool) {
 	start := ScriptPath{Mounted: p.Mounted, Computed: true, Guessed: true}
-	computed, open := strings.IndexAny(p.Path, "${%"), strings.IndexAny(p.Path, "${%*?[")
+	computed := strings.IndexAny(p.Path, "${%")
+	open := strings.IndexAny(p.Path, "${%*?[")
 	if computed < 0 {
 		return start, p.Mounted && p.Path == "" // as in `"/_imageconfigs/" + name`
 	}
-	start.Path, start.Guessed = p.Path[:open], p.FileOnly || open < computed
+	start.Path = p.Path[:open]
+	start.Guessed = p.FileOnly || open < computed
 	return start, !p.FileOnly || strings.Contains(start.Path, "/")
 }
 

@@ -57,8 +57,10 @@ func (r Refusal) Cause() string {
 // Find returns the values of config that the error is most likely about: those that it quotes, or else one value of the
 // list item whose index it gives. There are several if the error does not distinguish them.
 func (r Refusal) Find(config *yamltree.Node) []*yamltree.Node {
-	syntax, text := refusalSyntax(), strings.Join(r, "\n")
-	items, words := syntax.index.FindAllStringSubmatch(text, -1), syntax.word.FindAllString(strings.ToLower(text), -1)
+	syntax := refusalSyntax()
+	text := strings.Join(r, "\n")
+	items := syntax.index.FindAllStringSubmatch(text, -1)
+	words := syntax.word.FindAllString(strings.ToLower(text), -1)
 	best := func(wanted func(*yamltree.Node) bool) (found []*yamltree.Node) {
 		bestScore := 0
 		yamltree.Path{{Index: -1, Wild: yamltree.Deep}}.Each(config, func(path yamltree.Path, n *yamltree.Node) {
@@ -66,7 +68,8 @@ func (r Refusal) Find(config *yamltree.Node) []*yamltree.Node {
 				return
 			}
 			if score := keyMatchScore(path, words); score > bestScore {
-				bestScore, found = score, []*yamltree.Node{n}
+				bestScore = score
+				found = []*yamltree.Node{n}
 			} else if score == bestScore {
 				found = append(found, n)
 			}
@@ -93,7 +96,8 @@ func (r Refusal) Sections() (sections []yamltree.Path) {
 		return key != "image" && (slices.Contains(words, key) || slices.Contains(words, strings.TrimSuffix(key, "s")))
 	}
 	for _, section := range Config.Keys {
-		at, keys := yamltree.Path{}.Key(section.Name), section.Type.KeyNames()
+		at := yamltree.Path{}.Key(section.Name)
+		keys := section.Type.KeyNames()
 		if section.Name == LayoutKey { // its errors often name nothing but a partition
 			keys = append(keys, "partitions")
 		}

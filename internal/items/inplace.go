@@ -22,7 +22,9 @@ func PairInPlace(old, now []*yamltree.Node) []Match {
 		}
 		for k := 0; k < len(removed) && len(removed) == len(added); k++ {
 			if isScalar(removed[k]) && isScalar(added[k]) {
-				matches[added[k]].Old, matches[added[k]].Changed, matches[removed[k]].Old = matches[removed[k]].Old, true, -1
+				matches[added[k]].Old = matches[removed[k]].Old
+				matches[added[k]].Changed = true
+				matches[removed[k]].Old = -1
 			}
 		}
 		removed, added = nil, nil

@@ -80,8 +80,12 @@ func TestPairProperty(t *testing.T) {
 		"a", "b", "[a]", "{id: a}", "{id: a, n: 1}", "{id: b, n: 1}", "{n: 1}", "{n: 1, m: 2}", "{m: 2}",
 	}))
 	rapid.Check(t, func(t *rapid.T) {
-		old, now := list(strings.Join(texts.Draw(t, "old"), ",")), list(strings.Join(texts.Draw(t, "now"), ","))
-		matches, seen, last, next := items.Pair(old, now), map[int]bool{}, -1, 0
+		old := list(strings.Join(texts.Draw(t, "old"), ","))
+		now := list(strings.Join(texts.Draw(t, "now"), ","))
+		matches := items.Pair(old, now)
+		seen := map[int]bool{}
+		last := -1
+		next := 0
 		for _, m := range matches {
 			if seen[m.Old] || m.New >= 0 && m.New != next || m.Old >= 0 && !m.Moved && m.Old < last ||
 				m.Old >= 0 && m.New >= 0 && m.Changed == yamltree.Equal(old[m.Old], now[m.New]) {

@@ -42,7 +42,8 @@ func ContentOf(trees ...*yamltree.Node) Content {
 // add adds the features of n, whose nearest enclosing key is key.
 func (c Content) add(key string, n *yamltree.Node) {
 	if n.Kind == yamltree.Scalar {
-		c[[2]string{key}], c[[2]string{key, DataKey(n)}] = true, true
+		c[[2]string{key}] = true
+		c[[2]string{key, DataKey(n)}] = true
 	}
 	for _, e := range n.Entries {
 		c.add(e.Key.Name, e.Value)

@@ -124,7 +124,8 @@ func (c *Checker) displayPath() string {
 
 // warn adds a mistake about the value at the current path.
 func (c *Checker) warn(n *yamltree.Node, d diag.Diagnostic) {
-	d.Severity, d.Path = diag.Warning, c.displayPath()
+	d.Severity = diag.Warning
+	d.Path = c.displayPath()
 	c.mistakes = append(c.mistakes, Mistake{Diagnostic: d, At: slices.Clone(c.path), Value: n})
 }
 

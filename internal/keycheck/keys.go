@@ -81,7 +81,8 @@ func levelHelp(e yamltree.Entry, candidates []candidateMap, isAtTop bool) string
 	nearest := 0
 	for _, h := range candidates {
 		if (meant == nil || h.distance == nearest) && (resemblesType(e.Value, h.valueType) || isAtTop && h.distance == 1) {
-			meant, nearest = append(meant, strings.Join(append([]string{"config"}, h.path...), ".")), h.distance
+			meant = append(meant, strings.Join(append([]string{"config"}, h.path...), "."))
+			nearest = h.distance
 		}
 	}
 	if meant == nil {
@@ -125,7 +126,8 @@ func (c *Checker) mapPath() []string {
 func candidateMaps(key string, here []string) []candidateMap {
 	var candidates, distant []candidateMap
 	ic.Config.Walk(func(path []string, m *ic.Type) {
-		t, shared := m.Get(key), 0
+		t := m.Get(key)
+		shared := 0
 		if t == nil {
 			return
 		}

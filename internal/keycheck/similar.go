@@ -20,7 +20,8 @@ func typoCorrections(word string, names []string) (nearest []string) {
 		switch {
 		case edits > allowedEdits(word, folded):
 		case nearest == nil || edits < least:
-			nearest, least = append(nearest[:0], name), edits
+			nearest = append(nearest[:0], name)
+			least = edits
 		case edits == least:
 			nearest = append(nearest, name)
 		}

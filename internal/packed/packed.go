@@ -25,7 +25,8 @@ func (t Text) Unpack(buf []byte) []byte {
 	for rest := []byte(t.ranges); len(rest) > 0; {
 		start, n := binary.Uvarint(rest)
 		length, m := binary.Uvarint(rest[n:])
-		text, rest = append(text, (*t.store)[start:start+length]...), rest[n+m:]
+		text = append(text, (*t.store)[start:start+length]...)
+		rest = rest[n+m:]
 	}
 	return text
 }
@@ -57,13 +58,15 @@ func (p *Packer) Pack(text []byte) Text {
 	if p.count%textsPerStore == 0 {
 		p.newStore(text)
 	}
-	p.count, p.ranges = p.count+1, p.ranges[:0]
+	p.count++
+	p.ranges = p.ranges[:0]
 	for len(text) > 0 {
 		line := p.firstLine(text)
 		start := p.starts[maphash.Bytes(p.seed, line)]
 		length := commonPrefixLen((*p.store)[start:], text)
 		if length < len(line) {
-			start, length = p.addLine(line), len(line)
+			start = p.addLine(line)
+			length = len(line)
 		} else if length < len(text) {
 			length = bytes.LastIndexByte(text[:length], p.End) + 1
 		}
@@ -79,9 +82,11 @@ func (p *Packer) Pack(text []byte) Text {
 func (p *Packer) newStore(text []byte) {
 	var buf []byte
 	if p.store == nil {
-		p.seed, p.starts = maphash.MakeSeed(), map[uint64]int{}
+		p.seed = maphash.MakeSeed()
+		p.starts = map[uint64]int{}
 	} else {
-		buf, *p.store = (*p.store)[:0], bytes.Clone(*p.store)
+		buf = (*p.store)[:0]
+		*p.store = bytes.Clone(*p.store)
 	}
 	clear(p.starts)
 	for p.store = &buf; len(buf) < len(text); {
@@ -92,7 +97,8 @@ func (p *Packer) newStore(text []byte) {
 // addLine appends a line to the store, and returns its start.
 func (p *Packer) addLine(line []byte) int {
 	start := len(*p.store)
-	p.starts[maphash.Bytes(p.seed, line)], *p.store = start, append(*p.store, line...)
+	p.starts[maphash.Bytes(p.seed, line)] = start
+	*p.store = append(*p.store, line...)
 	return start
 }
 

@@ -13,7 +13,8 @@ func TestRoundTrip(t *testing.T) {
 	for _, lines := range []int{0, 1, 100} {
 		text := func(i int) string { return strconv.Itoa(i) + strings.Repeat("  - p"+strconv.Itoa(i%7)+"\n", lines) }
 		p := packed.Packer{End: '\n'}
-		all, room := make([]packed.Text, 600), make([]byte, 1000)
+		all := make([]packed.Text, 600)
+		room := make([]byte, 1000)
 		for i := range all {
 			all[i] = p.Pack([]byte(text(i)))
 		}

@@ -37,7 +37,8 @@ func (b *batch) start() (err error) {
 	if err != nil {
 		return err
 	}
-	b.out, b.cmd.Stderr = bufio.NewReaderSize(out, 1<<16), &b.stderr
+	b.out = bufio.NewReaderSize(out, 1<<16)
+	b.cmd.Stderr = &b.stderr
 	return b.cmd.Start()
 }
 

@@ -13,7 +13,8 @@ func gitDirOf(dir string) (string, bool) {
 	for ; ; dir = filepath.Dir(dir) {
 		gitDir := filepath.Join(dir, ".git")
 		if target, ok := strings.CutPrefix(strings.TrimSpace(string(readSmallFile(gitDir))), "gitdir: "); ok {
-			if gitDir = target; !filepath.IsAbs(target) {
+			gitDir = target
+			if !filepath.IsAbs(target) {
 				gitDir = filepath.Join(dir, target)
 			}
 		}

@@ -69,9 +69,11 @@ func (r *Repository) runWithGlobs(
 // ChangedFiles returns the files matching globs that differ between two commits, sorted. If to is "", it stands for the
 // index. The globs and the result are relative to the directory that was passed to [Find].
 func (r *Repository) ChangedFiles(ctx context.Context, from, to string, globs []string) []string {
-	command, args := "diff-tree", []string{"-r", from, to}
+	command := "diff-tree"
+	args := []string{"-r", from, to}
 	if to == "" {
-		command, args = "diff-index", []string{"--cached", from}
+		command = "diff-index"
+		args = []string{"--cached", from}
 	}
 	args = append([]string{"-z", "--name-only", "--no-renames", "--relative"}, args...)
 	out, _ := r.runWithGlobs(ctx, command, args, globs)
@@ -116,7 +118,8 @@ func (r *Repository) Summarize(ctx context.Context, commit string) (Summary, err
 	short, message, _ := strings.Cut(title, " ")
 	s.Subject, _, _ = strings.Cut(message, "\n")
 	message = strings.ToLower(message)
-	s.Short, s.IsRevert = short, strings.HasPrefix(message, "revert") || strings.Contains(message, "this reverts commit")
+	s.Short = short
+	s.IsRevert = strings.HasPrefix(message, "revert") || strings.Contains(message, "this reverts commit")
 	return s, err
 }
 

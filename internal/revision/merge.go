@@ -31,9 +31,11 @@ func (r *Repository) IsCleanMerge(ctx context.Context, commit, a, b string, glob
 	if err != nil {
 		return false
 	}
-	command, args := "diff-index", []string{"--quiet", strings.TrimSpace(tree)}
+	command := "diff-index"
+	args := []string{"--quiet", strings.TrimSpace(tree)}
 	if commit != "" {
-		command, args = "diff-tree", append(args, commit, "-r")
+		command = "diff-tree"
+		args = append(args, commit, "-r")
 	}
 	_, err = r.runWithGlobs(ctx, command, args, globs, env...)
 	return err == nil

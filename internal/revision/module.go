@@ -93,7 +93,8 @@ func (t *Tree) addModule(user git, settings map[string]string, commit string) (*
 // updates attributesDiffer.
 func (m *module) list(dir *entry) (map[string]*entry, error) {
 	text, err := m.filtered.read(dir.object)
-	entries, hashSize := map[string]*entry{}, hex.DecodedLen(len(m.commit))
+	entries := map[string]*entry{}
+	hashSize := hex.DecodedLen(len(m.commit))
 	for err == nil && text != "" {
 		head, rest, _ := strings.Cut(text, "\x00")
 		mode, name, _ := strings.Cut(strings.TrimLeft(head, "0"), " ")
@@ -101,7 +102,8 @@ func (m *module) list(dir *entry) (map[string]*entry, error) {
 			return nil, &GitError{Command: "cat-file", Message: "the tree " + dir.object + " is damaged"}
 		}
 		object := hex.EncodeToString([]byte(rest[:hashSize]))
-		entries[name], text = &entry{module: m, name: path.Join(dir.name, name), mode: mode, object: object}, rest[hashSize:]
+		entries[name] = &entry{module: m, name: path.Join(dir.name, name), mode: mode, object: object}
+		text = rest[hashSize:]
 	}
 	const attributes = ".gitattributes"
 	if e := entries[attributes]; e != nil && e.fileMode().IsRegular() {

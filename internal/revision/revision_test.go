@@ -146,7 +146,8 @@ func TestCheckOut(t *testing.T) {
 	r.commit("-- a --\n2\n-- images/x --\n2\n-- other/z --\n2\n")
 	r.write("-- images/x --\n3\n-- images/untracked --\n3\n")
 	r.git("rm", "--quiet", "--cached", "a")
-	status, index := r.git("status", "--porcelain"), r.index()
+	status := r.git("status", "--porcelain")
+	index := r.index()
 
 	repo := r.find("images")
 	if repo.Prefix != "images" {

@@ -13,7 +13,8 @@ import (
 // listSubmodule returns the top-level entries of the submodule e. It never fetches: if the clone lacks the commit, the
 // submodule is empty, and is added to t.Unavailable unless it is uninitialized and unchanged.
 func (t *Tree) listSubmodule(e *entry) (map[string]*entry, error) {
-	parent, cloned := e.module, false
+	parent := e.module
+	cloned := false
 	work := filepath.Join(parent.userGit.dir, e.name)
 	for _, gitDir := range append([]string{filepath.Join(work, ".git")}, parent.submoduleGitDirs(t.ctx, e.name)...) {
 		probe := git{t.temp, []string{"GIT_DIR=" + gitDir, "GIT_WORK_TREE=" + t.temp}}

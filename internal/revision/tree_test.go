@@ -44,7 +44,9 @@ func TestSubmodules(t *testing.T) {
 	submodule := func(r *repository, args ...string) {
 		r.git(append([]string{"-c", "protocol.file.allow=always", "submodule", "--quiet"}, args...)...)
 	}
-	inner, outer, r := newRepository(t, "-- i --\n1\n"), newRepository(t, "-- d/o --\n1\n"), newRepository(t, "-- a --\n")
+	inner := newRepository(t, "-- i --\n1\n")
+	outer := newRepository(t, "-- d/o --\n1\n")
+	r := newRepository(t, "-- a --\n")
 	submodule(outer, "add", inner.dir, "d/inner")
 	outer.commit("")
 	submodule(r, "add", outer.dir, "my parts")

@@ -103,7 +103,8 @@ func (t *WorkTree) repoOf(dir string) *repoFiles {
 	c = t.repoOf(filepath.Dir(dir))
 	if _, err := os.Lstat(filepath.Join(dir, ".git")); c != nil && err == nil {
 		inner := t.openNested(git{dir: dir})
-		inner.outer, c = c, inner
+		inner.outer = c
+		c = inner
 	}
 	t.byDir[dir] = c
 	return c

@@ -37,7 +37,8 @@ func (t Terminal) fitLines(lines []string) string {
 	}
 	var fitted []string
 	for _, line := range lines {
-		r, at := splitRow(line), 1
+		r := splitRow(line)
+		at := 1
 		for at < len(r.fields) && !moved[r.column(at)] {
 			at++
 		}

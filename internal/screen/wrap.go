@@ -103,7 +103,8 @@ func splitPhrases(text string) (phrases []string) {
 		case text[i] == '`':
 			i += 1 + strings.IndexByte(text[i+1:], '`') // no step if it is not closed
 		case text[i] == ' ' && !strings.HasPrefix(text[i+1:], " "):
-			phrases, start = append(phrases, text[start:i+1]), i+1
+			phrases = append(phrases, text[start:i+1])
+			start = i + 1
 		}
 	}
 	return append(phrases, text[start:])

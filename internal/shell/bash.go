@@ -29,11 +29,13 @@ func parseBashRequest(args []string) Request {
 	tokens := regexp.MustCompile(`(?s)(\d*[<>]|[|&;()])|([ \t\n]+)|'([^']*)('?)|` +
 		`"((?:[^"\\]|\\.|\\$)*)("?)|\\(.?)|([^ \t\n'"\\<>|&;()]+)`)
 	escapedInQuotes := regexp.MustCompile(`\\([$"\\\x60])`)
-	line, breaks := strings.ReplaceAll(args[0], "\\\n", ""), args[1]
+	line := strings.ReplaceAll(args[0], "\\\n", "")
+	breaks := args[1]
 	columns, _ := strconv.Atoi(args[3]) // there are no notes without a width
 	var words []string
 	var word bashWord
-	inWord, redirect := false, false
+	inWord := false
+	redirect := false
 	for _, m := range tokens.FindAllStringSubmatch(line, -1) {
 		operator, blanks, single, double, escaped, plain := m[1], m[2], m[3], m[5], m[7], m[8]
 		if operator+blanks != "" {
@@ -41,7 +43,8 @@ func parseBashRequest(args []string) Request {
 				words = append(words, word.text)
 			}
 			redirect = redirect && !inWord || strings.ContainsAny(operator, "<>")
-			word, inWord = bashWord{}, false
+			word = bashWord{}
+			inWord = false
 			continue
 		}
 		inWord = true
@@ -102,7 +105,8 @@ func (w bashWord) escape(text string) string {
 // listing formats the candidates of a for display on a terminal that is columns wide. If there are notes and they fit,
 // it adds them and pads each candidate so that bash prints it on its own line.
 func (w bashWord) listing(a Answer, columns int) []string {
-	widest, hasNotes := 0, false
+	widest := 0
+	hasNotes := false
 	for _, c := range a.Candidates {
 		widest = max(widest, utf8.RuneCountInString(w.insertedPart(c)))
 		hasNotes = hasNotes || c.Note != ""

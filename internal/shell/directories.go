@@ -87,9 +87,11 @@ func (t *shellState) evalCommand(words []*syntax.Word) {
 	if last == "-" {
 		last = cmp.Or(t.variables["OLDPWD"], unknown)
 	}
-	switch t.output = unknown; path.Base(args[0]) {
+	t.output = unknown
+	switch path.Base(args[0]) {
 	case "cd", "pushd":
-		t.variables["OLDPWD"], t.variables["PWD"] = t.variables["PWD"], t.absolute(last)
+		t.variables["OLDPWD"] = t.variables["PWD"]
+		t.variables["PWD"] = t.absolute(last)
 	case "popd":
 		t.variables["PWD"] = t.variables["OLDPWD"]
 	case "pwd":

@@ -69,7 +69,8 @@ func (f *File) Line(n int) string {
 // the end of the text.
 func (f *File) lineBounds(line int) (start, end int) {
 	lines := f.index().lines
-	switch line = max(line, 1); {
+	line = max(line, 1)
+	switch {
 	case line > len(lines):
 		return len(f.Text), len(f.Text)
 	case line == len(lines):

@@ -16,7 +16,8 @@ func YAMLStem(name string) (stem string, ok bool) {
 	}
 	extensions := []string{".yaml", ".yml", ".yam", ".yal", ".ymal", ".yalm", ".yamll", ".aml"}
 	for slices.Contains(extensions, strings.ToLower(path.Ext(stem))) {
-		stem, ok = strings.TrimSuffix(stem, path.Ext(stem)), true
+		stem = strings.TrimSuffix(stem, path.Ext(stem))
+		ok = true
 	}
 	return stem, ok
 }

@@ -93,7 +93,8 @@ var interpreters = []string{"sh", "bash", "dash", "ksh", "zsh", "awk", "gawk", "
 // interpreters. It skips trailing words such as "in" and "at".
 func endsWithOtherFile(before, file string) bool {
 	for _, word := range slices.Backward(strings.Fields(before)) {
-		switch word = strings.Trim(word, "\"'`:,()[]"); strings.ToLower(word) {
+		word = strings.Trim(word, "\"'`:,()[]")
+		switch strings.ToLower(word) {
 		case "", "in", "on", "at", "near":
 			continue
 		default:

@@ -22,7 +22,8 @@ func (e *ParseError) Error() string { return e.Message }
 // Parse splits a command into words as a shell does, with quotes and backslashes. Pipes, variables and other syntax of
 // shells are errors. Without a `{}`, the file becomes the last argument. The error is a *[ParseError].
 func Parse(text string) (c Command, _ error) {
-	plain, prevEnd := strings.ReplaceAll(text, "#", "_"), 0 // hide `#` from the parser, so that it starts no comment
+	plain := strings.ReplaceAll(text, "#", "_") // hide `#` from the parser, so that it starts no comment
+	prevEnd := 0
 	for word, err := range syntax.NewParser().WordsSeq(strings.NewReader(plain)) {
 		if err != nil {
 			bad, _ := errors.AsType[syntax.ParseError](err)
@@ -36,7 +37,8 @@ func Parse(text string) (c Command, _ error) {
 		if err != nil {
 			return nil, err
 		}
-		c, prevEnd = append(c, value), end
+		c = append(c, value)
+		prevEnd = end
 	}
 	if len(c) == 0 {
 		help := "write a program and its arguments, such as `yamllint {}`"

@@ -34,7 +34,8 @@ func Parse(parts []Part, s string) ([]Part, *Malformed) {
 			return append(parts, Part{Text: text + s}), nil
 		}
 		if literal, ok := strings.CutSuffix(before, "$"); ok {
-			text, s = text+literal+opening, rest
+			text += literal + opening
+			s = rest
 			continue
 		}
 		name, after, ok := strings.Cut(rest, "}")
@@ -45,7 +46,8 @@ func Parse(parts []Part, s string) ([]Part, *Malformed) {
 			return nil, &Malformed{Nth: nth, Empty: true}
 		}
 		parts = append(parts, Part{Text: text + before}, Part{name, true, nth})
-		text, s = "", after
+		text = ""
+		s = after
 	}
 }
 
@@ -111,7 +113,9 @@ func Match(s, text string, allows func(name, value string) bool) (matches [][]st
 		}
 		for end := 1; ok && len(parts) > 1 && end <= len(text) && budget > 0; end++ {
 			budget--
-			switch i, value := slices.Index(names, parts[1].Text), text[:end]; {
+			i := slices.Index(names, parts[1].Text)
+			value := text[:end]
+			switch {
 			case i < len(values) && values[i] == value:
 				matchRest(parts[2:], text[end:], values)
 			case i == len(values) && allows(names[i], value):

@@ -21,7 +21,9 @@ func Common[K comparable](old, now []K) [][2]int {
 		for _, at := range commonPass(old[i:next[0]], now[k:next[1]], true) {
 			out = append(out, [2]int{i + at[0], k + at[1]})
 		}
-		out, i, k = append(out, next), next[0]+1, next[1]+1
+		out = append(out, next)
+		i = next[0] + 1
+		k = next[1] + 1
 	}
 	return out[:len(out)-1] // drop the sentinel for the ends of the lists
 }
@@ -60,7 +62,8 @@ func longestSubsequence[K comparable](old, now []K, withFrequent bool) *link {
 	if len(old) == 0 || len(now) == 0 {
 		return nil
 	}
-	positions, seen := make(map[K][]int, len(old)), map[K]int{}
+	positions := make(map[K][]int, len(old))
+	seen := map[K]int{}
 	for i, key := range old {
 		positions[key] = append(positions[key], i)
 	}

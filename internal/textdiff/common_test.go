@@ -15,7 +15,8 @@ func TestCommon(t *testing.T) {
 		most := rapid.SampledFrom([]int{16, 200}).Draw(t, "most")
 		keys := rapid.SliceOfN(rapid.IntRange(0, 4), most/4-4, most)
 		old, now := keys.Draw(t, "old"), keys.Draw(t, "now")
-		got, last := textdiff.Common(old, now), [2]int{-1, -1}
+		got := textdiff.Common(old, now)
+		last := [2]int{-1, -1}
 		for _, p := range got {
 			if p[0] <= last[0] || p[1] <= last[1] || old[p[0]] != now[p[1]] {
 				t.Fatalf("%v is no common subsequence", got)
@@ -26,7 +27,8 @@ func TestCommon(t *testing.T) {
 		for _, a := range old {
 			next := make([]int, len(row))
 			for k, b := range now {
-				if next[k+1] = max(next[k], row[k+1]); a == b {
+				next[k+1] = max(next[k], row[k+1])
+				if a == b {
 					next[k+1] = row[k] + 1
 				}
 			}

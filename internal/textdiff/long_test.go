@@ -15,7 +15,8 @@ func TestManyLines(t *testing.T) {
 	t.Parallel()
 	const n = 72_000
 	edges := []int{127, 2047, 55_295, 57_343, 63_484, 65_533, 69_999}
-	was, is := make([]string, n), make([]string, n)
+	was := make([]string, n)
+	is := make([]string, n)
 	for i := range n {
 		was[i] = fmt.Sprintf("line %d\n", i+1)
 		is[i] = was[i]

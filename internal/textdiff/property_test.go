@@ -132,7 +132,8 @@ func (p *patch) lines(oldEnd, newEnd int) (string, error) {
 		mark, line := p.diff[0][0], p.diff[0][1:]
 		p.diff = p.diff[1:]
 		if len(p.diff) > 0 && p.diff[0] == "\\ No newline at end of file\n" {
-			p.diff, line = p.diff[1:], strings.TrimSuffix(line, "\n")
+			p.diff = p.diff[1:]
+			line = strings.TrimSuffix(line, "\n")
 		}
 		if mark != '+' {
 			if p.at == len(p.old) || p.old[p.at] != line {

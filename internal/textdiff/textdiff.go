@@ -67,7 +67,9 @@ func Unified(oldName, newName, oldText, newText string) string {
 			out.WriteString("@@ -" + hunkRange(oldAt, oldLines) + " +" + hunkRange(newAt, newLines) + " @@\n" +
 				strings.Join(hunk, ""))
 		}
-		start, oldAt, newAt = end, oldAt+oldLines, newAt+newLines
+		start = end
+		oldAt += oldLines
+		newAt += newLines
 	}
 	return out.String()
 }
@@ -116,7 +118,8 @@ func hasFewDiffs(x, y []rune) bool {
 			for i < len(x) && i-k < len(y) && x[i] == y[i-k] {
 				i++
 			}
-			if reached[at] = i; i >= len(x) && i-k >= len(y) {
+			reached[at] = i
+			if i >= len(x) && i-k >= len(y) {
 				return true
 			}
 		}

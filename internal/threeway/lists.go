@@ -48,7 +48,8 @@ func (m *merger) mergeList(name string, locate Locator, config, sources *yamltre
 	m.pairItems(c, s)
 	merged := map[*side][]*yamltree.Node{c: make([]*yamltree.Node, len(c.items)), s: make([]*yamltree.Node, len(s.items))}
 	for i, item := range c.items {
-		itemName, j := name, c.partner[i]
+		itemName := name
+		j := c.partner[i]
 		if j < 0 {
 			merged[c][i] = m.mergeValue(name, c.itemLocator(i), item, nil)
 			continue
@@ -89,7 +90,9 @@ func (m *merger) pairItems(c, s *side) {
 	}
 	for j, old := range m.ancestors(s) {
 		if all := byAncestor[old]; len(all) > 0 {
-			c.partner[all[0]], s.partner[j], byAncestor[old] = j, all[0], all[1:]
+			c.partner[all[0]] = j
+			s.partner[j] = all[0]
+			byAncestor[old] = all[1:]
 		}
 	}
 }
@@ -123,7 +126,8 @@ func (m *merger) reorderAuthor(c *side) (_ Author, doubt string) {
 		}
 		return yamltree.NewList(slices.DeleteFunc(order, isNil), source.Span{})
 	})
-	inConfig, inSources := make([]int, len(old.Value.List())), make([]int, len(old.Value.List()))
+	inConfig := make([]int, len(old.Value.List()))
+	inSources := make([]int, len(old.Value.List()))
 	for k, n := range old.Value.List() {
 		inConfig[k], _ = strconv.Atoi(n.Value)
 		inSources[k] = c.partner[inConfig[k]]
@@ -134,7 +138,8 @@ func (m *merger) reorderAuthor(c *side) (_ Author, doubt string) {
 // interleave returns the items of first in order, and inserts each item that only second has after its predecessor in
 // second. partner[j] is the index of second[j] in first, or -1. Nil items are dropped.
 func interleave(first, second []*yamltree.Node, partner []int) []*yamltree.Node {
-	after, last := map[int][]*yamltree.Node{}, -1
+	after := map[int][]*yamltree.Node{}
+	last := -1
 	for j, item := range second {
 		if partner[j] >= 0 {
 			last = partner[j]

@@ -90,9 +90,11 @@ func (m *merger) mergeValue(name string, locate Locator, config, sources *yamltr
 	case yamltree.Equal(config, sources):
 		return config
 	case config == nil || sources == nil || config.Kind != sources.Kind || config.Kind == yamltree.Scalar:
-		old, d := m.history(locate), Difference{Name: name, Config: config, Sources: sources}
+		old := m.history(locate)
+		d := Difference{Name: name, Config: config, Sources: sources}
 		d.Author, d.Doubt = old.author(!yamltree.Equal(old.Value, config), !yamltree.Equal(old.Value, sources))
-		if m.diffs = append(m.diffs, d); d.Author == Sources {
+		m.diffs = append(m.diffs, d)
+		if d.Author == Sources {
 			return sources
 		}
 		return config

@@ -95,7 +95,9 @@ func TestTheOnlyAuthorWins(t *testing.T) {
 func TestBothSidesCount(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		g := lists(t)
-		old, config, sources := tree(g.Draw(t, "old")), tree(g.Draw(t, "config")), tree(g.Draw(t, "sources"))
+		old := tree(g.Draw(t, "old"))
+		config := tree(g.Draw(t, "config"))
+		sources := tree(g.Draw(t, "sources"))
 		merged, all := threeway.Merge(config, sources, threeway.Since(old))
 		if len(threeway.FilterByAuthor(all, threeway.Both)) > 0 {
 			return
@@ -112,7 +114,8 @@ func TestBothSidesCount(t *testing.T) {
 }
 
 func TestDoubtOnlyKeepsTheSourcesFromWinning(t *testing.T) {
-	old, config := tree("a: 1, b: 1, c: 1, l: [x, y]"), tree("a: 2, b: 1, c: 2, l: [x, y]")
+	old := tree("a: 1, b: 1, c: 1, l: [x, y]")
+	config := tree("a: 2, b: 1, c: 2, l: [x, y]")
 	sources := tree("a: 1, b: 3, c: 3, l: [y, x]")
 	merged, all := threeway.Merge(config, sources, func(part threeway.Locator) threeway.Agreement {
 		return threeway.Agreement{Value: part(old), Known: true, Doubt: "?"}

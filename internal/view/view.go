@@ -88,16 +88,19 @@ func Escapes(err error) bool { return err != nil && strings.Contains(err.Error()
 // resolveLinks returns the absolute path that name refers to in v, with all links resolved. If root is not "", name is
 // relative to root and must not escape it, by the rules of an os.Root.
 func resolveLinks(v View, root, name string) (string, error) {
-	resolved, linksLeft := root, 8 // as many as an os.Root follows
+	resolved := root
+	linksLeft := 8 // as many as an os.Root follows
 	if root == "" {
-		resolved, linksLeft = "/", 40 // as many as Linux follows
+		resolved = "/"
+		linksLeft = 40 // as many as Linux follows
 	}
 	for rest := name; rest != ""; {
 		step, after, isDir := strings.Cut(rest, "/")
 		if root != "" && (step == "" || step == ".." && resolved == root) {
 			return "", errEscapes
 		}
-		if rest = strings.TrimLeft(after, "/"); step == "" {
+		rest = strings.TrimLeft(after, "/")
+		if step == "" {
 			resolved = "/"
 			continue
 		}
@@ -107,7 +110,8 @@ func resolveLinks(v View, root, name string) (string, error) {
 		case err != nil:
 			return "", err
 		case info.Mode()&fs.ModeSymlink == 0:
-			if resolved = next; isDir && !info.IsDir() {
+			resolved = next
+			if isDir && !info.IsDir() {
 				return "", syscall.ENOTDIR
 			}
 			continue
@@ -121,7 +125,8 @@ func resolveLinks(v View, root, name string) (string, error) {
 		if isDir {
 			target += "/" + rest
 		}
-		rest, linksLeft = target, linksLeft-1
+		rest = target
+		linksLeft--
 	}
 	return resolved, nil
 }

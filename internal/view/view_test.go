@@ -35,7 +35,8 @@ func TestOverlay(t *testing.T) {
 		"outside":             {"../file": text},
 	} {
 		t.Run(name, func(t *testing.T) {
-			dir, absolute := workspace(t), changes{}
+			dir := workspace(t)
+			absolute := changes{}
 			for name, file := range files {
 				absolute[path.Join(dir, name)] = file
 			}
@@ -104,8 +105,10 @@ func answers(t *testing.T, v view.View, dir string) map[string]string {
 	for start := range strings.FieldsSeq(starts) {
 		for _, rest := range []string{"", "/a", "/new", "/new/a", "/sub", "/sub/a", "/..", "/../a"} {
 			name := start + rest
-			all["Stat "+name], all["Lstat "+name] = answer(root.Stat(name)), answer(root.Lstat(name))
-			all["ReadDir "+name], all["ReadLink "+name] = answer(root.ReadDir(name)), answer(root.ReadLink(name))
+			all["Stat "+name] = answer(root.Stat(name))
+			all["Lstat "+name] = answer(root.Lstat(name))
+			all["ReadDir "+name] = answer(root.ReadDir(name))
+			all["ReadLink "+name] = answer(root.ReadLink(name))
 			all["ReadFile "+name] = answer(fs.ReadFile(root, name))
 			all["view.Stat "+name] = answer(view.Stat(v, dir+"/"+name))
 		}

@@ -54,7 +54,8 @@ func (d *Document) eachCommented(visit func(*Annotated)) {
 	root := Annotate(d.File.Text, yamltree.ParseAsWritten(d.File))
 	if len(root.Members) > 0 { // only members have lines of their own
 		first := root.Members[0]
-		first.Above, first.offsets = append(root.Lines(), first.Above...), append(root.offsets, first.offsets...)
+		first.Above = append(root.Lines(), first.Above...)
+		first.offsets = append(root.offsets, first.offsets...)
 		root.offsets = nil
 	}
 	var walk func(*Annotated)
@@ -134,11 +135,13 @@ func PossibleComments(text string) iter.Seq[string] {
 // own are kept. It returns nil if none of the [Document.Notes] would be left.
 func (d *Document) Emptied() []byte {
 	var out []byte
-	notes, hasNotes := d.Notes(), false
+	notes := d.Notes()
+	hasNotes := false
 	for line := range bytes.Lines(d.raw) {
 		text := strings.Trim(string(line), " \t\r\n\ufeff")
 		isNote := slices.Contains(notes, text)
-		if hasNotes = hasNotes || isNote; isNote || text == "" || text[0] == '#' && IsModeline(text) {
+		hasNotes = hasNotes || isNote
+		if isNote || text == "" || text[0] == '#' && IsModeline(text) {
 			out = append(out, line...)
 		}
 	}
@@ -160,7 +163,8 @@ func (e *editor) insertComment(s slot, c Comment) {
 		oneLine = s.Key != nil // the line of a dash belongs to the first member
 	}
 	if !oneLine {
-		c.Above, c.Behind = slices.Concat(c.Above, c.Behind), nil
+		c.Above = slices.Concat(c.Above, c.Behind)
+		c.Behind = nil
 	}
 	e.commentsAbove = append(e.commentsAbove, splice{start, start, commentLines(c.Above, e.skipSpaces(start)-start)})
 	e.insert(e.nextLine(s.head)-1, trailingComment(c.Behind))

@@ -132,16 +132,19 @@ type editPlan struct {
 // matchEntries matches the entries of want with slots by key name, or by key span if the key was renamed. It edits the
 // matched slots and fills in p. Existing entries keep their order.
 func (e *editor) matchEntries(slots []slot, old, want *yamltree.Node, p editPlan) {
-	byName, bySpan := map[string]int{}, map[source.Span]int{}
+	byName := map[string]int{}
+	bySpan := map[source.Span]int{}
 	for i, s := range slots {
-		byName[s.Key.Name], bySpan[s.Key.Span] = i, i
+		byName[s.Key.Name] = i
+		bySpan[s.Key.Span] = i
 		p.kept[i] = s.Key.Span.Text() == "<<" && !e.expandMerges
 	}
 	values := map[string]*yamltree.Node{}
 	for _, m := range old.Entries {
 		values[m.Key.Name] = m.Value
 	}
-	wanted, next := make([]member, len(slots)), 0
+	wanted := make([]member, len(slots))
+	next := 0
 	for _, m := range want.Entries {
 		i, ok := byName[m.Key.Name]
 		if !ok {
@@ -149,7 +152,9 @@ func (e *editor) matchEntries(slots []slot, old, want *yamltree.Node, p editPlan
 		}
 		switch {
 		case ok:
-			wanted[i], p.kept[i], next = m, true, i+1
+			wanted[i] = m
+			p.kept[i] = true
+			next = i + 1
 		case !e.expandMerges && e.mergeKeyProvides(values[m.Key.Name], m.Value):
 			next = byName["<<"] + 1
 		default:
@@ -187,7 +192,8 @@ func (e *editor) matchItems(slots []slot, old, want *yamltree.Node, p editPlan) 
 			continue
 		}
 		i := all[at]
-		p.kept[i], next = true, i+1
+		p.kept[i] = true
+		next = i + 1
 		e.editMember(slots[i], old.Items[i], m)
 	}
 }

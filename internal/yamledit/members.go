@@ -7,7 +7,8 @@ import (
 
 // overwrite replaces the value of s with want.Value. It keeps the anchor and the comment on the first line.
 func (e *editor) overwrite(s slot, want member) {
-	start, old := e.valueStart(s), s.Value.Span
+	start := e.valueStart(s)
+	old := s.Value.Span
 	if s.flow {
 		text := Flow(want.Value)
 		if old.Start == old.End {
@@ -16,7 +17,8 @@ func (e *editor) overwrite(s slot, want member) {
 		e.replace(min(e.skipBlanks(start), old.Start), old.End, text)
 		return
 	}
-	column, secondLine := e.column(s.head), e.nextLine(start)
+	column := e.column(s.head)
+	secondLine := e.nextLine(start)
 	textColumn := column + defaultIndent
 	if isBlockScalar(s.Value) {
 		textColumn = max(column+1, e.skipSpaces(secondLine)-secondLine)
@@ -35,7 +37,8 @@ func (e *editor) overwrite(s slot, want member) {
 		end = old.End
 	}
 	if first != "" && end > start {
-		start, first = e.skipSpaces(start), first[1:]
+		start = e.skipSpaces(start)
+		first = first[1:]
 	}
 	e.replace(start, end, first)
 	e.replace(secondLine, e.nextLine(old.End), rest)
@@ -44,11 +47,13 @@ func (e *editor) overwrite(s slot, want member) {
 // editLines adds and removes the members of a map or a list without brackets.
 func (e *editor) editLines(slots []slot, p editPlan) {
 	first := slots[0]
-	column, floor := e.column(first.head), 0
+	column := e.column(first.head)
+	floor := 0
 	if e.slotTop(first, 0) == 0 { // comments at the top of the file do not belong to the first member
 		floor = e.lineStart(first.head)
 	}
-	lines, from := e.blockText(p.inserts[0], column), 0
+	lines := e.blockText(p.inserts[0], column)
+	from := 0
 	if e.startsLine(first.head) {
 		e.insert(e.slotTop(first, floor), lines)
 	} else {
@@ -87,7 +92,8 @@ func (e *editor) editAfterDash(slots []slot, p editPlan, lines string) int {
 		end = e.skipSpaces(line)
 		for i, h := range e.commentsAbove {
 			if h.start == line { // the start of this line is replaced, so its new comment moves into the replacement
-				lines, e.commentsAbove[i].text = lines+h.text, ""
+				lines += h.text
+				e.commentsAbove[i].text = ""
 			}
 		}
 	}
@@ -147,11 +153,13 @@ func (e *editor) valueEnd(s slot) int {
 // appended last member gets a trailing comma only if the previous last member had one.
 func (e *editor) editBracketLines(slots []slot, p editPlan) {
 	hasComma := func(s slot) bool { return e.nextIsOneOf(e.skipBlanks(s.Value.Span.End), ",") }
-	column, endsInComma := e.column(slots[0].head), hasComma(slots[len(slots)-1])
+	column := e.column(slots[0].head)
+	endsInComma := hasComma(slots[len(slots)-1])
 	lines := func(next int) string {
 		var b strings.Builder
 		for i, m := range p.inserts[next] {
-			c, comma := gatherComments(m.Value, true, e.existing).Plus(gatherComments(m.Value, true, e.added)), ","
+			c := gatherComments(m.Value, true, e.existing).Plus(gatherComments(m.Value, true, e.added))
+			comma := ","
 			if i == len(p.inserts[next])-1 && !endsInComma && !slices.Contains(p.kept[next:], true) {
 				comma = ""
 			}

@@ -132,7 +132,8 @@ func Flow(n *yamltree.Node) string {
 		}
 		return strings.TrimSuffix(string(yamltree.Append(nil, n)), "\n")
 	}
-	inside, padded := flowMembers(members(n)), n.Kind == yamltree.Map
+	inside := flowMembers(members(n))
+	padded := n.Kind == yamltree.Map
 	if inBrackets(n) {
 		padded = n.Span.Text()[1] == ' '
 	}
@@ -149,7 +150,8 @@ func Flow(n *yamltree.Node) string {
 func flowMembers(all []member) string {
 	texts := make([]string, len(all))
 	for i, m := range all {
-		if texts[i] = Flow(m.Value); m.Key != nil {
+		texts[i] = Flow(m.Value)
+		if m.Key != nil {
 			texts[i] = KeyText(m.Key, true) + ": " + texts[i]
 		}
 	}

@@ -27,7 +27,8 @@ func Annotate(text string, tree *yamltree.Node) *Annotated {
 	r.advance(tree.Span.Start, top)
 	root := r.value(member{Value: tree})
 	r.advance(len(text), nil)
-	root.Above, root.offsets = append(top.Lines(), root.Above...), append(top.offsets, root.offsets...)
+	root.Above = append(top.Lines(), root.Above...)
+	root.offsets = append(top.offsets, root.offsets...)
 	return root
 }
 
@@ -40,7 +41,8 @@ type commentReader struct {
 
 // value returns m and its nested members with their comments.
 func (r *commentReader) value(m member) *Annotated {
-	n, v := m.Value, &Annotated{Entry: m, Flow: inBrackets(m.Value)}
+	n := m.Value
+	v := &Annotated{Entry: m, Flow: inBrackets(m.Value)}
 	if m.Key != nil && r.advance(m.Key.Span.Start, v) {
 		r.end = m.Key.Span.End
 	}
@@ -59,7 +61,8 @@ func (r *commentReader) value(m member) *Annotated {
 	} else if v.Flow {
 		r.advance(n.Span.End, nil)
 	}
-	r.end, r.last = n.Span.End, v
+	r.end = n.Span.End
+	r.last = v
 	return v
 }
 
@@ -77,7 +80,8 @@ func (r *commentReader) advance(start int, next *Annotated) bool {
 	}
 	lines := strings.Split(r.text[r.end:start], "\n")
 	r.last.recordComment(&r.last.Behind, lines[0], r.end)
-	at, lines := r.end+len(lines[0])+1, lines[1:]
+	at := r.end + len(lines[0]) + 1
+	lines = lines[1:]
 	trailing := len(lines)
 	if next != nil && next != r.last {
 		trailing = r.countTrailing(lines)
@@ -91,7 +95,8 @@ func (r *commentReader) advance(start int, next *Annotated) bool {
 		}
 		at += len(line) + 1
 	}
-	r.end, r.last = start, cmp.Or(next, r.last)
+	r.end = start
+	r.last = cmp.Or(next, r.last)
 	return true
 }
 
@@ -99,7 +104,8 @@ func (r *commentReader) advance(start int, next *Annotated) bool {
 // contain a scalar, and starts at the offset at.
 func (v *Annotated) recordComment(comments *[]string, line string, at int) {
 	if i := strings.IndexByte(line, '#'); i >= 0 {
-		*comments, v.offsets = append(*comments, strings.TrimSpace(line[i:])), append(v.offsets, at+i)
+		*comments = append(*comments, strings.TrimSpace(line[i:]))
+		v.offsets = append(v.offsets, at+i)
 	}
 }
 
@@ -107,13 +113,15 @@ func (v *Annotated) recordComment(comments *[]string, line string, at int) {
 // indented deeper than the next value, and comments that directly follow r.last and end with a blank line. The last
 // element of lines is the text before the next value on its own line.
 func (r *commentReader) countTrailing(lines []string) int {
-	count, attached := 0, true
+	count := 0
+	attached := true
 	if !r.last.hasExplicitEnd() { // the second is inside the first
 		return 0
 	}
 	for i := range len(lines) - 1 {
 		if strings.TrimSpace(lines[i]) == "" && attached {
-			count, attached = i, false
+			count = i
+			attached = false
 		} else if strings.IndexByte(lines[i], '#') > len(lines[len(lines)-1]) {
 			count = i + 1
 		}

@@ -38,12 +38,15 @@ type slot struct {
 func (t text) slots(n *yamltree.Node) []slot {
 	all := members(n)
 	out := make([]slot, len(all))
-	at, flow := n.Span.Start, inBrackets(n)
+	at := n.Span.Start
+	flow := inBrackets(n)
 	for i, m := range all {
-		if at = t.skipBlanks(at); flow {
+		at = t.skipBlanks(at)
+		if flow {
 			at = t.skipBlanks(at + 1) // past the bracket or the comma
 		}
-		out[i], at = slot{member: m, head: at, flow: flow}, m.Value.Span.End
+		out[i] = slot{member: m, head: at, flow: flow}
+		at = m.Value.Span.End
 	}
 	if flow &&
 		!slices.ContainsFunc(out, func(s slot) bool {

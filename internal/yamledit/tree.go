@@ -46,7 +46,8 @@ func Entry(key string, value *yamltree.Node) yamltree.Entry {
 // there or it is too long for one line.
 func Inline(n *yamltree.Node) *yamltree.Node {
 	out := *n
-	if out.Span = newSpan("[...]"); n.Kind == yamltree.Map {
+	out.Span = newSpan("[...]")
+	if n.Kind == yamltree.Map {
 		out.Span = newSpan("{ ... }")
 	}
 	return &out
@@ -74,9 +75,11 @@ func With(root *yamltree.Node, at yamltree.Path, value *yamltree.Node) *yamltree
 		}
 		return yamltree.NewList(items, root.Span)
 	}
-	entries, i := slices.Clone(root.Entries), root.Index(at[0].Key)
+	entries := slices.Clone(root.Entries)
+	i := root.Index(at[0].Key)
 	if i < 0 {
-		entries, i = append(entries, Entry(at[0].Key, nil)), len(entries)
+		i = len(entries)
+		entries = append(entries, Entry(at[0].Key, nil))
 	}
 	if entries[i].Value = With(entries[i].Value, at[1:], value); entries[i].Value == nil {
 		entries = slices.Delete(entries, i, i+1)
@@ -100,9 +103,11 @@ func WithKey(m *yamltree.Node, old, name string) *yamltree.Node {
 	if m.Get(old) == nil {
 		return m
 	}
-	entries, key := slices.Clone(m.Entries), Entry(name, nil).Key
+	entries := slices.Clone(m.Entries)
+	key := Entry(name, nil).Key
 	e := &entries[m.Index(old)]
-	key.Span, e.Key = e.Key.Span, key
+	key.Span = e.Key.Span
+	e.Key = key
 	return yamltree.NewMap(entries, m.Span)
 }
 
@@ -112,7 +117,8 @@ func Transform(n *yamltree.Node, change func(*yamltree.Node) *yamltree.Node) *ya
 	if n == nil {
 		return nil
 	}
-	entries, items := slices.Clone(n.Entries), slices.Clone(n.Items)
+	entries := slices.Clone(n.Entries)
+	items := slices.Clone(n.Items)
 	for i, e := range entries {
 		entries[i].Value = Transform(e.Value, change)
 	}

@@ -21,7 +21,8 @@ func edit(t *testing.T, text, path, value string) string {
 		t.Fatal(err, faults)
 	}
 	n := from.Root
-	if last := len(at) - 1; path[0] == '+' {
+	last := len(at) - 1
+	if path[0] == '+' {
 		at, n = at[:last], yamledit.WithItems(doc.Root.At(at[:last]), at[last].Index, n.Items...)
 	}
 	raw, err := doc.Rewrite(yamledit.With(doc.Root, at, n), from.Comments())
@@ -119,11 +120,13 @@ func TestAnyEdit(t *testing.T) {
 	values := []string{"1", "a,b", "{}", "[x, y]", "k: v # c\nl:\n# d\n- 1", "- a: 1\n  b:", "|\n a\n b\n", "|+\n a\n\n"}
 	rapid.Check(t, func(t *rapid.T) {
 		doc, _ := yamledit.Open("f", []byte(forms+rapid.SampledFrom([]string{"", "\n"}).Draw(t, "end")))
-		want, comments := doc.Root, yamledit.Comments{}
+		want := doc.Root
+		comments := yamledit.Comments{}
 		for range rapid.IntRange(1, 4).Draw(t, "edits") {
 			at := rapid.SampledFrom(yamltree.Lines(want)[2:]).Draw(t, "line").Steps
 			at = slices.Clip(at[:rapid.IntRange(2, len(at)).Draw(t, "depth")])
-			n, value := want.At(at), yamledit.Value(rapid.SampledFrom(values).Draw(t, "value"))
+			n := want.At(at)
+			value := yamledit.Value(rapid.SampledFrom(values).Draw(t, "value"))
 			switch op := rapid.IntRange(0, 3).Draw(t, "op"); {
 			case op == 0:
 				value = nil

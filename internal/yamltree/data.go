@@ -78,7 +78,8 @@ func (s *Series) appendEntries(dst []byte, entries []Entry) []byte {
 	}
 	dst = appendLength(dst, 'm', len(entries))
 	for _, i := range order {
-		name, value := entries[i].Key.Name, entries[i].Value
+		name := entries[i].Key.Name
+		value := entries[i].Value
 		dst = append(appendLength(dst, 'k', len(name)), name...)
 		start := len(dst)
 		if cached := s.lookup(value, 0); cached != nil {

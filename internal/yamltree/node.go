@@ -167,7 +167,10 @@ func NewList(items []*Node, span source.Span) *Node {
 // summarize computes the size, depth, byte count and marks of n from its children, attaches an index to a large map,
 // and returns n.
 func summarize(n *Node) *Node {
-	n.size, n.depth, n.marks, n.bytes = 1, 0, 0, len(n.Value)
+	n.size = 1
+	n.depth = 0
+	n.marks = 0
+	n.bytes = len(n.Value)
 	if len(n.Entries) > smallMapKeys {
 		n.index = &keyIndex{entries: n.Entries}
 	}

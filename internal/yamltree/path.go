@@ -229,7 +229,8 @@ func ParsePattern(text string) (Path, error) {
 		}
 		step, size, err := read(text[at:], at == 0)
 		if err != nil {
-			err.Start, err.End = err.Start+at, min(err.End+at, len(text))
+			err.Start += at
+			err.End = min(err.End+at, len(text))
 			return nil, err
 		}
 		if repeated := step.Wild == Deep && len(path) > 0 && path[len(path)-1].Wild == Deep; !repeated {

@@ -226,7 +226,8 @@ func (r *reader) expandMergeKey(entries []Entry, explicitKeys map[string]*Key) [
 func (r *reader) scalar(n *yaml.Node, start int) *Node {
 	r.end = scalarEnd(r.text, start, n)
 	span := r.file.Span(start, r.end)
-	typ, style := types[n.ShortTag()], styles[n.Style&^yaml.TaggedStyle]
+	typ := types[n.ShortTag()]
+	style := styles[n.Style&^yaml.TaggedStyle]
 	if style == Plain && typ == String && (span.Text() != n.Value || strings.Contains(n.Value, "\t") || n.Style != 0) {
 		style = DoubleQuoted // the text is on several lines, or only its tag makes it a string
 	}

@@ -29,7 +29,8 @@ func (s *Series) Data(n *Node) []byte {
 
 // rotate makes the current tree the previous one, and returns an empty buffer for the next tree.
 func (s *Series) rotate() []byte {
-	s.text, s.prevText, s.ranges, s.prevRanges = s.prevText, s.text, s.prevRanges, s.ranges
+	s.text, s.prevText = s.prevText, s.text
+	s.ranges, s.prevRanges = s.prevRanges, s.ranges
 	clear(s.ranges)
 	if s.ranges == nil {
 		s.ranges = map[*Node]textRange{}

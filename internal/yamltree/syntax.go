@@ -93,7 +93,8 @@ func explainSyntaxError(f *source.File, parseErr error) diag.Diagnostic {
 	}
 	if at, message := goccyError(f, errText); message != "" &&
 		(at >= start || !strings.HasPrefix(message, "mapping value")) {
-		start, errText = at, message+"; "+errText
+		start = at
+		errText = message + "; " + errText
 	}
 	start = len(f.Text) - len(strings.TrimLeft(f.Text[start:], " "))
 	if at := findUnclosed(f.Text[:start], firstLine(f.Text[start:])); at >= 0 {

@@ -19,9 +19,12 @@ func ParseAsWritten(f *source.File) *Node {
 func keepAliases(n *yaml.Node) {
 	switch {
 	case n.Kind == yaml.AliasNode:
-		n.Kind, n.Value, n.Tag = yaml.ScalarNode, "*"+n.Value, "!!str"
+		n.Kind = yaml.ScalarNode
+		n.Value = "*" + n.Value
+		n.Tag = "!!str"
 	case n.Tag == "!!merge":
-		n.Tag, n.Style = "!!str", yaml.TaggedStyle
+		n.Tag = "!!str"
+		n.Style = yaml.TaggedStyle
 	}
 	for _, child := range n.Content {
 		keepAliases(child)

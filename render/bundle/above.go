@@ -101,7 +101,8 @@ func (s *search) noteNotCopied(name, shown, why, help string) {
 	p.staging = unstageable
 	switch limit := s.w.Beyond(file); {
 	case limit != "":
-		p.reason, p.help = "it is outside "+limit, "move it inside, or write its absolute path"
+		p.reason = "it is outside " + limit
+		p.help = "move it inside, or write its absolute path"
 	case relpath.IsWithin(s.b.Dir, file) || render.InGit(name):
 		p.reason = "it contains the workspace, or belongs to git"
 		p.help = "move the files that the image needs into a separate directory, and use that one"
@@ -132,7 +133,8 @@ func (s *search) inspect(file, shown string) []problem {
 	separate := &Bundle{Dir: s.b.Dir, FS: root, Sources: FileSet{}, root: root}
 	defer separate.Close()
 	inspector := emptyFinder(s.w, separate, s.prefix, s.o)
-	inspector.outputs, inspector.isInspector = s.outputs, true
+	inspector.outputs = s.outputs
+	inspector.isInspector = true
 	name, _ := filepath.Rel(s.b.Dir, file) // both are absolute
 	other := &search{finder: inspector, searchResult: &searchResult{kind: s.kind}, img: s.img, namedAt: s.namedAt}
 	other.visit(name, shown)

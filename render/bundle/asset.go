@@ -34,12 +34,14 @@ func (f *finder) assetFor(name string, info fs.FileInfo, by diag.Label) *Asset {
 	f.assetCache[name] = a
 	f.b.Sources.Add(info)
 	if info.IsDir() {
-		a.Mode, a.gitIgnored = a.Mode&^setID, f.o.Git != nil // a directory inherits these bits
+		a.Mode &^= setID // a directory inherits these bits
+		a.gitIgnored = f.o.Git != nil
 		return a
 	}
 	if f.o.Git != nil {
 		mode, ok := f.o.Git.Keeps(filepath.Join(f.b.Dir, name), a.Mode)
-		a.Mode, a.gitIgnored = mode, !ok
+		a.Mode = mode
+		a.gitIgnored = !ok
 	}
 	if a.digestBits = a.Mode & digestModeBits; a.digestBits&setID != 0 && !canCopyOwner(info) {
 		a.Mode &^= setID
@@ -47,7 +49,8 @@ func (f *finder) assetFor(name string, info fs.FileInfo, by diag.Label) *Asset {
 	if info.Size() > 0 && info.Size() < maxLFSPointer {
 		// else hashFiles reads it
 		if text, err := f.readPrefix(name, maxLFSPointer); err == nil && len(text) < maxLFSPointer {
-			a.Sum, a.lfsID = Sum(text), lfsObjectID(text)
+			a.Sum = Sum(text)
+			a.lfsID = lfsObjectID(text)
 		}
 	}
 	return a
@@ -94,7 +97,8 @@ func (s *search) linkBaseImage(name, shown string) {
 		s.baseLinks[name] = &Asset{Path: name, Mode: fs.ModeSymlink, Target: target, Optional: true, namedAt: s.namedAt}
 		s.b.Sources.Add(info)
 	}
-	s.named, s.assets = []string{name}, []*Asset{s.baseLinks[name]}
+	s.named = []string{name}
+	s.assets = []*Asset{s.baseLinks[name]}
 	if !s.o.AllowMissing && info.Size() < maxLFSPointer { // a comparison must not fetch a base image
 		if text, _ := s.readPrefix(name, maxLFSPointer); lfsObjectID(text) != "" {
 			s.noteLFSPointer(shown)

@@ -55,11 +55,13 @@ func (t tracer) followBaseConfig(m mention, file *Asset) {
 	if t.firstVisit(request{inConfig, "", file.Path}) {
 		if p.root == nil && len(p.faults) > 0 && file.lfsID == "" && !t.isExport() {
 			d := p.faults[0]
-			d.Severity, d.Code = diag.Warning, render.CodeBaseConfig
+			d.Severity = diag.Warning
+			d.Code = render.CodeBaseConfig
 			d.Message = "cannot find the files that this base config refers to: " + d.Message
 			t.problems = append(t.problems, d)
 		}
-		t.dir, t.inBase = path.Dir(file.Path), true
+		t.dir = path.Dir(file.Path)
+		t.inBase = true
 		for _, m := range p.mentions {
 			t.follow(m)
 		}

@@ -14,7 +14,8 @@ import (
 // because a build has written it: it is a log, a record, or an earlier result of the image itself. The result of
 // another image may be wanted, so it only gets a warning. shown is the path to use in messages.
 func (s *search) skipsBuildOutput(name, shown string) bool {
-	slugs, file := s.builtImagesIn(path.Dir(name)), path.Base(name)
+	slugs := s.builtImagesIn(path.Dir(name))
+	file := path.Base(name)
 	switch slug := slugs[file]; {
 	case len(slugs) == 0:
 		return false

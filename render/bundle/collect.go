@@ -65,7 +65,8 @@ func (c *Collector) Add(worker, index int, r render.Rendering) {
 // FindFiles finds and hashes the files that the configs name, links each config to its parents, and computes the
 // digests. report gets the problems with files.
 func (c *Collector) FindFiles(report *diag.Report) {
-	b, f := c.Bundle, c.finder
+	b := c.Bundle
+	f := c.finder
 	b.Configs = slices.DeleteFunc(b.Configs, func(c Config) bool { return c.Cell == nil }) // they have errors
 	if f.o.Conversions || f.o.WithParents {
 		for _, r := range c.plan.Conversions() {

@@ -119,9 +119,11 @@ func (c *Config) hasParent(slug string) bool {
 
 // reportCycle reports that ref closes a cycle of slugs.
 func (g *graph) reportCycle(c *Config, ref parentRef, cycle []string) {
-	verb, help := "be built from", "name another image, or a copy in another directory"
+	verb := "be built from"
+	help := "name another image, or a copy in another directory"
 	if ref.OrderOnly {
-		verb, help = "wait for", "remove this item of `dependsOn`"
+		verb = "wait for"
+		help = "remove this item of `dependsOn`"
 	}
 	g.reportNoParent(c, ref, "`"+cycle[0]+"` would "+verb+" itself: "+strings.Join(cycle, " ← "), help)
 }
@@ -183,7 +185,9 @@ func (g *graph) parentConfig(r *render.Rendering, plan *render.Plan) *Config {
 	c := g.parentFinder.extraConfig(*r)
 	g.parentFinder.fillInputs(c)
 	g.parentFinder.report.AddIn(r.Output.Slug, c.inputs.problems...)
-	c.Config, g.bySlug[r.Output.Slug], g.unselected = r.Config, c, append(g.unselected, c)
+	c.Config = r.Config
+	g.bySlug[r.Output.Slug] = c
+	g.unselected = append(g.unselected, c)
 	g.linkParents(c, g.parentFinder, plan)
 	g.linked[c] = true
 	return c
@@ -192,21 +196,25 @@ func (g *graph) parentConfig(r *render.Rendering, plan *render.Plan) *Config {
 // baseRef returns one reference to the base image of c if a cell builds that image, and nil otherwise. `base` takes
 // precedence over `input.image`.
 func (g *graph) baseRef(c *Config, img *image) []parentRef {
-	ref, base := parentRef{Parent: Parent{IsBase: true}}, c.Cell.ResolvedBase()
+	ref := parentRef{Parent: Parent{IsBase: true}}
+	base := c.Cell.ResolvedBase()
 	switch {
 	case c.Cell.Image.Operation == ic.Create || base.Image != "":
 	case base.Cell != "":
 		name := c.Base.Get("cell")
 		if paired := pairedBase(c.Rendering); paired != nil {
-			name, ref.isLenient = paired.Image, paired.Pins == nil
+			name = paired.Image
+			ref.isLenient = paired.Pins == nil
 		}
-		ref.At, ref.bySlug = name.Label(""), true
+		ref.At = name.Label("")
+		ref.bySlug = true
 		ref.producers = g.lookupSlug(c, ref, base.Cell)
 	case base.Path != "":
 		ref.At = cmp.Or(g.w.Slot(c.Cell.BaseImage), c.Base).Get("path").Label("")
 		ref.producers = g.producers.forPath(img, g.absPath(g.prefix, base.Path))
 	case c.inputs.inputImage.value != "":
-		ref.At, ref.producers = c.inputs.inputImage.label(), g.producers.forPath(img, c.inputs.inputImage.value)
+		ref.At = c.inputs.inputImage.label()
+		ref.producers = g.producers.forPath(img, c.inputs.inputImage.value)
 	}
 	if ref.producers == nil {
 		return nil
@@ -257,7 +265,8 @@ func (g *graph) chooseProducer(c *Config, ref parentRef) *render.Rendering {
 			score += len(c.Cell.Values) + 1
 		}
 		if score > bestScore {
-			best, bestScore = nil, score
+			best = nil
+			bestScore = score
 		}
 		if score == bestScore {
 			best = append(best, r)

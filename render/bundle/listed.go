@@ -17,7 +17,8 @@ import (
 // findListedAssets finds the files in `assets:` of an image.
 func (f *finder) findListedAssets(img *image, items []render.Arg) {
 	for _, item := range items {
-		at, v := diag.Label{Span: item.Span}, "`"+item.Value+"`"
+		at := diag.Label{Span: item.Span}
+		v := "`" + item.Value + "`"
 		got := f.find(img, request{inAssets, img.dir, item.Value}, at)
 		img.listed.add(got)
 		name := path.Join(img.dir, item.Value)
@@ -25,23 +26,27 @@ func (f *finder) findListedAssets(img *image, items []render.Arg) {
 		var message, help string
 		switch _, err := f.b.root.Stat(name); {
 		case item.Value == "":
-			message, help = "the entry is empty", "write a path relative to the directory of the image, or remove it"
+			message = "the entry is empty"
+			help = "write a path relative to the directory of the image, or remove it"
 		case path.IsAbs(item.Value) || !fs.ValidPath(name):
 			message = v + " is outside the workspace"
 			help = "write a relative path inside the workspace; for a file outside it, set `render.bundleRoot` in " +
 				"tailor.yaml to a directory that contains both"
 		case !doublestar.ValidatePattern(item.Value):
-			message, help = v+" is not a valid pattern", "close every `[` and `{`, or remove them"
+			message = v + " is not a valid pattern"
+			help = "close every `[` and `{`, or remove them"
 		case len(got.assets)+len(got.problems) > 0 || got.generated:
 			f.report.Add(f.diagnose(got, mention{use: ic.HostFile, span: item.Span})...)
 			continue
 		case render.WidePattern(item) != nil:
 			continue // reported already
 		case err == nil:
-			code, message = render.CodeNoAsset, v+" cannot be an asset: tailor reads or writes it"
+			code = render.CodeNoAsset
+			message = v + " cannot be an asset: tailor reads or writes it"
 			help = "remove the entry, or name another file"
 		default:
-			code, message = render.CodeNoAsset, "the asset "+v+" does not exist"
+			code = render.CodeNoAsset
+			message = "the asset " + v + " does not exist"
 			if strings.ContainsAny(item.Value, "*?[{") {
 				message = "the asset pattern " + v + " matches no file"
 			}
@@ -70,7 +75,8 @@ func (img *image) listedExcept(named []*searchResult) *searchResult {
 	var overlapping []*searchResult
 	for _, got := range named {
 		if got.overlapsListed {
-			key, overlapping = fmt.Appendf(key, "%p", got), append(overlapping, got)
+			key = fmt.Appendf(key, "%p", got)
+			overlapping = append(overlapping, got)
 		}
 	}
 	if img.listedCache[string(key)] == nil {

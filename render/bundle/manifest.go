@@ -114,7 +114,8 @@ func decodeEntries(d *json.Decoder, keep func(*Entry) bool) (entries []Entry, ok
 		if d.Decode(&e) != nil || !e.isValid() || e.Path <= prevPath {
 			return nil, false
 		}
-		if prevPath = e.Path; keep(&e) {
+		prevPath = e.Path
+		if keep(&e) {
 			entries = append(entries, e)
 		}
 	}

@@ -62,7 +62,8 @@ func (s *scope) appendMentions(out []mention, config *yamltree.Node, fileFields 
 	for _, field := range fileFields {
 		field.Each(config, func(_ yamltree.Path, n *yamltree.Node) {
 			if !n.IsNull() && n.Value != "" {
-				out, checked[n] = append(out, mentionOf(n, inFileField, ic.HostFile)), true
+				out = append(out, mentionOf(n, inFileField, ic.HostFile))
+				checked[n] = true
 			}
 		})
 	}

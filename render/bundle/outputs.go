@@ -35,7 +35,8 @@ func (f *finder) findOutputs(plan *render.Plan) {
 	if !holdsSources {
 		return
 	}
-	f.b.Overlaps, f.b.InPlace = true, below == "."
+	f.b.Overlaps = true
+	f.b.InPlace = below == "."
 	f.w.LoadAll() // nothing that any image includes may be overwritten
 	for _, c := range plan.Cells {
 		for _, o := range c.Outputs {

@@ -50,7 +50,8 @@ func (m *producerIndex) renderImage(img *render.Image) *renderedImage {
 		bySlug: map[string]*render.Rendering{}, byOutput: map[string][]*render.Rendering{},
 		byImage: map[string][]*render.Rendering{}, complete: true,
 	}
-	if m.rendered[img] = out; img == nil {
+	m.rendered[img] = out
+	if img == nil {
 		return out
 	}
 	var all []render.Rendering
@@ -58,7 +59,8 @@ func (m *producerIndex) renderImage(img *render.Image) *renderedImage {
 	for i, r := range all {
 		out.bySlug[r.Output.Slug] = &all[i]
 		out.byImage[r.Output.ImageFile()] = append(out.byImage[r.Output.ImageFile()], &all[i])
-		if plain := strings.TrimSuffix(r.Output.ImageFile(), ic.ZstdExtension); r.Output.Zstd {
+		if r.Output.Zstd {
+			plain := strings.TrimSuffix(r.Output.ImageFile(), ic.ZstdExtension)
 			out.byImage[plain] = append(out.byImage[plain], &all[i])
 		}
 		if n := ic.FieldOutputFile.In(r.Config); n != nil {
@@ -110,7 +112,8 @@ func (m *producerIndex) forFileName(file string) []*render.Rendering {
 	last := strings.LastIndexByte(file, '_') + 1
 	format, _, _ := strings.Cut(file[last:], ".")
 	slug := file[:last] + format
-	r, plain := m.renderImage(m.w.Image(matrix.Image(slug))).bySlug[slug], slug+ic.Extension(format)
+	r := m.renderImage(m.w.Image(matrix.Image(slug))).bySlug[slug]
+	plain := slug + ic.Extension(format)
 	if r != nil && (file == plain || r.Output.Zstd && file == plain+ic.ZstdExtension) {
 		return []*render.Rendering{r}
 	}

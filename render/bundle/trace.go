@@ -114,7 +114,8 @@ func (t tracer) addImageRef(m mention) bool {
 	name := relpath.Resolve(t.dir, m.value)
 	ref := parentRef{Parent: Parent{At: m.label()}, producers: t.producers.forPath(t.img, t.absPath(".", name))}
 	if dir := builtDirOf(name); ref.producers == nil && dir != "" {
-		name, ref.producers = dir, t.producers.forPath(t.img, t.absPath(".", dir))
+		name = dir
+		ref.producers = t.producers.forPath(t.img, t.absPath(".", dir))
 	}
 	if ref.producers == nil {
 		return false
@@ -167,8 +168,10 @@ func (t tracer) followScriptPaths(m mention, scriptDir string, paths []ic.Script
 	m.use = ic.ScriptText
 	for _, p := range paths {
 		dir := scriptDir
-		if m.kind = inScriptWord; p.Mounted {
-			dir, m.kind = t.dir, inMountedPath
+		m.kind = inScriptWord
+		if p.Mounted {
+			dir = t.dir
+			m.kind = inMountedPath
 		}
 		t.notePathStart(m, dir, p)
 		if p.Computed {

@@ -81,7 +81,8 @@ func imagesAndSlugs(w *render.Workspace, line render.Selection, current string) 
 	})
 	if len(near) == 1 {
 		more := slugs(w, line, near, current)
-		a.Candidates, a.Open = append(a.Candidates, more.Candidates...), more.Open
+		a.Candidates = append(a.Candidates, more.Candidates...)
+		a.Open = more.Open
 	}
 	return a
 }
@@ -177,15 +178,18 @@ func conditions(w *render.Workspace, names []render.Arg, current string) shell.A
 // single axis is completed with its values.
 func pairs(axes []matrix.Axis, current string) shell.Answer {
 	cut := strings.LastIndexByte(current, ',') + 1
-	done, isPair := current[:cut], strings.Contains(current[cut:], "=")
+	done := current[:cut]
+	isPair := strings.Contains(current[cut:], "=")
 	given := map[string]bool{} // axes, and pairs
 	last := ""
 	for word := range strings.SplitSeq(strings.TrimSuffix(done, ","), ",") {
 		name, value, ok := strings.Cut(word, "=")
 		if ok {
-			last, word = name, value
+			last = name
+			word = value
 		}
-		given[last], given[last+"="+word] = true, true
+		given[last] = true
+		given[last+"="+word] = true
 	}
 	var values, names []shell.Candidate
 	for _, axis := range axes {

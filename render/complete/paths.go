@@ -36,7 +36,8 @@ func keys(w *render.Workspace, line render.Selection, current string) shell.Answ
 	found := below(configs, nil)
 	for i := 0; i < len(found); i++ {
 		if rest, ok := strings.CutPrefix(current, found[i].text); ok && strings.IndexAny(rest, ".[") == 0 {
-			found, i = below(configs, found[i].path), -1
+			found = below(configs, found[i].path)
+			i = -1
 		}
 	}
 	found = slices.DeleteFunc(found, func(p place) bool { return !strings.HasPrefix(p.text, current) })

@@ -34,7 +34,8 @@ type Cause struct {
 // away, and the includes.
 func (c *comparison) causes(e edit, removed, added []explain.Line, old, cell *document) []Cause {
 	if e.old == nil || e.now == nil { // the first line stands for the whole value
-		removed, added = removed[:min(1, len(removed))], added[:min(1, len(added))]
+		removed = removed[:min(1, len(removed))]
+		added = added[:min(1, len(added))]
 	}
 	of := func(from, to []*yamltree.Node) []Cause {
 		return settle(append(c.from.causes("from", from, old.Cell), c.to.causes("to", to, cell.Cell)...))
@@ -136,7 +137,8 @@ func (c *comparison) isNew(cause Cause, old, cell *render.Cell) bool {
 	}
 	lines, known := c.edited[cause.path]
 	if !known {
-		before, now := c.from.Source(cause.path), c.to.Source(cause.path)
+		before := c.from.Source(cause.path)
+		now := c.to.Source(cause.path)
 		if before != nil && now != nil {
 			lines = editedLines(before.Text, now.Text)
 		}

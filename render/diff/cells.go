@@ -28,20 +28,24 @@ func byImage(cells []Cell) images {
 
 // describe sorts cells by image, and says which of all cells they are.
 func (all images) describe(cells []*Cell) []Cells {
-	out, some, slugs := []Cells{}, map[string][]matrix.Cell{}, map[string][]string{}
+	out := []Cells{}
+	some := map[string][]matrix.Cell{}
+	slugs := map[string][]string{}
 	for _, c := range cells {
 		name := c.Cell.Image.Name
 		if some[name] == nil {
 			out = append(out, Cells{Image: name, Of: len(all[name].cells)})
 		}
-		some[name], slugs[name] = append(some[name], c.values()), append(slugs[name], c.Output.Slug)
+		some[name] = append(some[name], c.values())
+		slugs[name] = append(slugs[name], c.Output.Slug)
 	}
 	for i, c := range out {
 		img := all[c.Image]
 		if img.where == nil {
 			img.where = matrix.Describer(img.cells)
 		}
-		out[i].Where, out[i].Slugs = img.where(some[c.Image]), slugs[c.Image]
+		out[i].Where = img.where(some[c.Image])
+		out[i].Slugs = slugs[c.Image]
 	}
 	return out
 }

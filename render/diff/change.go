@@ -49,7 +49,8 @@ func newChange(e edit, old, now []explain.Line) *Change {
 	before, after := items.Flow(e.old), items.Flow(e.now)
 	const longest = 72
 	if strings.Contains(before+after, "\n") || max(len(before), len(after)) > longest {
-		c.Diff, c.long = hunks(c.Path, old, now), summarize(e)
+		c.Diff = hunks(c.Path, old, now)
+		c.long = summarize(e)
 		return c
 	}
 	if e.old != nil {
@@ -78,7 +79,8 @@ func summarize(e edit) summary {
 		return append(list, items.Brief(n, 0))
 	}
 	if e.old == nil || e.now == nil || e.old.Kind != e.now.Kind {
-		s.removed, s.added = brief(nil, e.old), brief(nil, e.now)
+		s.removed = brief(nil, e.old)
+		s.added = brief(nil, e.now)
 	}
 	for _, m := range e.matches {
 		switch {
@@ -137,9 +139,11 @@ func onlyIn(old, now []explain.Line) (removed, added []explain.Line) {
 	for _, line := range textdiff.Lines(dedented(old), dedented(now)) {
 		switch line[0] {
 		case '-':
-			removed, old = append(removed, old[0]), old[1:]
+			removed = append(removed, old[0])
+			old = old[1:]
 		case '+':
-			added, now = append(added, now[0]), now[1:]
+			added = append(added, now[0])
+			now = now[1:]
 		default:
 			old, now = old[1:], now[1:]
 		}

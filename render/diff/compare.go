@@ -72,7 +72,8 @@ func (c *comparison) compare(old, cell Cell) []*Change {
 		known := c.found[key]
 		if known == nil {
 			known = change
-			c.found[key], c.result.Changes = change, append(c.result.Changes, change)
+			c.found[key] = change
+			c.result.Changes = append(c.result.Changes, change)
 		}
 		known.in = append(known.in, &cell)
 		known.values[change.value] = true
@@ -93,10 +94,13 @@ func (c *comparison) changes(old, cell Cell, before, after *yamltree.Node) []*Ch
 	}
 	out := make([]*Change, len(found.edits))
 	for i, e := range found.edits {
-		lines, newLines := was.linesOf(e.old, e.was), is.linesOf(e.now, e.here)
+		lines := was.linesOf(e.old, e.was)
+		newLines := is.linesOf(e.now, e.here)
 		removed, added := onlyIn(lines, newLines)
 		change := newChange(e, lines, newLines)
-		change.plus, change.minus, change.item = len(added), len(removed), itemAround(after, e.path)
+		change.plus = len(added)
+		change.minus = len(removed)
+		change.item = itemAround(after, e.path)
 		value := fmt.Sprintf("%q %q", change.Removed, change.Added)
 		if change.Diff != "" {
 			value = dedented(removed) + "\n" + dedented(added)
@@ -126,7 +130,8 @@ func (c *comparison) finish(images images) *Result {
 	known := map[string][]Cells{}
 	lists := map[[2]string][]*Change{}
 	all := c.result.Changes
-	c.result.Changes, c.result.of = []*Change{}, c
+	c.result.Changes = []*Change{}
+	c.result.of = c
 	for _, change := range all {
 		names := make([]string, len(change.in))
 		for i, cell := range change.in {
@@ -136,7 +141,8 @@ func (c *comparison) finish(images images) *Result {
 		if known[where] == nil {
 			known[where] = images.describe(change.in)
 		}
-		change.Cells, change.Values = known[where], len(change.values)
+		change.Cells = known[where]
+		change.Values = len(change.values)
 		list := [2]string{change.Path, where}
 		if !change.Items || lists[list] == nil {
 			c.result.Changes = append(c.result.Changes, change)
@@ -155,9 +161,13 @@ func (c *comparison) finish(images images) *Result {
 func (c *Change) join(others []*Change) {
 	diff := []byte(c.Diff)
 	for _, o := range others {
-		c.Removed, c.Added = append(c.Removed, o.Removed...), append(c.Added, o.Added...)
-		c.long.removed, c.long.added = append(c.long.removed, o.long.removed...), append(c.long.added, o.long.added...)
-		c.Causes, diff = append(c.Causes, o.Causes...), append(diff, o.Diff...)
+		c.Removed = append(c.Removed, o.Removed...)
+		c.Added = append(c.Added, o.Added...)
+		c.long.removed = append(c.long.removed, o.long.removed...)
+		c.long.added = append(c.long.added, o.long.added...)
+		c.Causes = append(c.Causes, o.Causes...)
+		diff = append(diff, o.Diff...)
 	}
-	c.Causes, c.Diff = settle(c.Causes), string(diff)
+	c.Causes = settle(c.Causes)
+	c.Diff = string(diff)
 }

@@ -115,15 +115,20 @@ func Compare(from, to Side) *Result {
 		}
 	}
 	before, after := byImage(from.Cells), byImage(to.Cells)
-	c.result.Added, c.result.Removed = after.describe(added), before.describe(removed)
+	c.result.Added = after.describe(added)
+	c.result.Removed = before.describe(removed)
 	c.renamedCells(removed, added)
 	return c.finish(after)
 }
 
 // Two finds the differences of two cells of one workspace, by their slugs.
 func Two(all Side, from, to string) *Result {
-	c, old, cell := newComparison(all, all), all.find(from), all.find(to)
-	c.isOne, c.result.From, c.result.To = true, from, to
+	c := newComparison(all, all)
+	old := all.find(from)
+	cell := all.find(to)
+	c.isOne = true
+	c.result.From = from
+	c.result.To = to
 	if old != nil && cell != nil {
 		c.pair(old, cell)
 	}

@@ -253,7 +253,8 @@ func TestSame(t *testing.T) {
 	if err := os.CopyFS(dir, os.DirFS(example)); err != nil {
 		t.Fatal(err)
 	}
-	from, to := sideIn(t, example), sideIn(t, dir)
+	from := sideIn(t, example)
+	to := sideIn(t, dir)
 	result := compare(from, to)
 	if affected, removed := diff.Affected(from.Cells, to.Cells); !result.None() || len(affected)+len(removed) > 0 {
 		t.Error(show(t, result), affected, removed)

@@ -52,11 +52,17 @@ func changedFiles(from, to Side, old, cell Cell) []*Change {
 	out := make([]*Change, 0, len(changes))
 	for _, in := range changes {
 		var name string
-		shown, change := to.Path, "changed"
+		shown := to.Path
+		change := "changed"
 		if in.New == nil {
-			shown, change, name = from.Path, "removed", old.inWorkspace(in.Old.Path)
-		} else if name = cell.inWorkspace(in.New.Path); in.Old == nil {
-			change = "added"
+			shown = from.Path
+			change = "removed"
+			name = old.inWorkspace(in.Old.Path)
+		} else {
+			name = cell.inWorkspace(in.New.Path)
+			if in.Old == nil {
+				change = "added"
+			}
 		}
 		out = append(out, fileChange(shown(source.NewPath(name)), name, change))
 	}
@@ -131,7 +137,8 @@ func Reached(cells []Cell, workspace render.Place, files []string) []string {
 	}
 	for _, file := range files {
 		name := filepath.Join(r.dir, file)
-		r.named[name], r.named[render.WithoutLinks(name)] = true, true
+		r.named[name] = true
+		r.named[render.WithoutLinks(name)] = true
 	}
 	var out []string
 	for _, c := range cells {

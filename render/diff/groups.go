@@ -29,7 +29,8 @@ type changedFile struct {
 
 // groups compares the texts of the cells that both sides have.
 func (c *comparison) groups() []*group {
-	out, known := []*group{}, map[string]*group{}
+	out := []*group{}
+	known := map[string]*group{}
 	if c == nil {
 		return out
 	}
@@ -40,7 +41,8 @@ func (c *comparison) groups() []*group {
 			continue
 		}
 		if known[key] == nil {
-			known[key], out = g, append(out, g)
+			known[key] = g
+			out = append(out, g)
 		}
 		known[key].Cells = append(known[key].Cells, cell.Output.Slug)
 		maps.Copy(known[key].causes, g.causes)
@@ -88,9 +90,13 @@ func (c *comparison) group(old, cell Cell) (*group, string) {
 
 // lineCauses returns where lines of one side come from, and what removes them on the other side.
 func (c *comparison) lineCauses(side string, lines []explain.Line, in, other *document) []Cause {
-	here, there, otherSide := c.from, c.to, "to"
+	here := c.from
+	there := c.to
+	otherSide := "to"
 	if side == "to" {
-		here, there, otherSide = c.to, c.from, "from"
+		here = c.to
+		there = c.from
+		otherSide = "from"
 	}
 	out := here.causes(side, append(origins(lines), places(lines, in.Rendering, explain.Line.Params)...), in.Cell)
 	for _, l := range lines {

@@ -16,7 +16,8 @@ func (c *comparison) renamedCells(removed, added []*Cell) {
 	if len(removed) == 0 || len(added) == 0 {
 		return
 	}
-	before, after := candidates(removed, c.to.Cells), candidates(added, c.from.Cells)
+	before := candidates(removed, c.to.Cells)
+	after := candidates(added, c.from.Cells)
 	oldOf := map[string]Cell{}
 	for key, cells := range after {
 		pairSimilar(before[key], cells, oldOf)
@@ -51,7 +52,8 @@ func candidates(cells []*Cell, other []Cell) map[string][]Cell {
 	}
 	out := map[string][]Cell{}
 	for _, c := range cells {
-		image, names := c.Cell.Image.Name, slices.Clone(c.Cell.Values)
+		image := c.Cell.Image.Name
+		names := slices.Clone(c.Cell.Values)
 		if values[image] == nil {
 			image = "*"
 		}
@@ -84,7 +86,8 @@ func pairSimilar(old, now []Cell, oldOf map[string]Cell) {
 	}
 	var pairs []pair
 	for k, c := range now {
-		after, near := contentOf(c), k*len(old)/len(now)
+		after := contentOf(c)
+		near := k * len(old) / len(now)
 		for i := max(0, near-reach); i < min(len(old), near+reach+1); i++ {
 			pairs = append(pairs, pair{i, k, before[i].Similarity(after)})
 		}
@@ -93,7 +96,8 @@ func pairSimilar(old, now []Cell, oldOf map[string]Cell) {
 	taken := make([]bool, len(old))
 	for _, p := range pairs {
 		if slug := now[p.now].Output.Slug; p.similarity >= items.RenameThreshold && !taken[p.old] && oldOf[slug].Cell == nil {
-			oldOf[slug], taken[p.old] = old[p.old], true
+			oldOf[slug] = old[p.old]
+			taken[p.old] = true
 		}
 	}
 }

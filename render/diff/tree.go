@@ -55,7 +55,8 @@ func (c *comparer) sameText(old, now *yamltree.Node) bool {
 // lists finds the items that only one of two lists has, and compares those that belong together. When items changed
 // their places, the whole list is one edit. So it is when an item goes and an equal one stays.
 func (c *comparer) lists(was, here yamltree.Path, old, now *yamltree.Node) {
-	before, after := c.withNewSlug(old).List(), now.List()
+	before := c.withNewSlug(old).List()
+	after := now.List()
 	matches := items.Pair(before, after)
 	stays := make(map[string]bool, len(after))
 	for _, item := range after {

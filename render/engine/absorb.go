@@ -119,7 +119,8 @@ func (r *run) renderExport(o AbsorbOptions, absorbed *absorb.Result) (*render.Wo
 		return nil, err
 	}
 	r.atEnd(w.Close)
-	plan, options := w.Plan(render.Selection{}), exportOptions(w, o.OutputDir)
+	plan := w.Plan(render.Selection{})
+	options := exportOptions(w, o.OutputDir)
 	addSkipped(plan, o.Files)
 	r.keepExported(plan)
 	r.destination = output.Want{
@@ -128,7 +129,8 @@ func (r *run) renderExport(o AbsorbOptions, absorbed *absorb.Result) (*render.Wo
 	}
 	if absorbed != nil {
 		plan.Keep(func(slug string) bool { return absorbed.Slugs[slug] })
-		r.destination.Record, r.destination.Spared = true, func(slug string) bool { return !absorbed.Gone[slug] }
+		r.destination.Record = true
+		r.destination.Spared = func(slug string) bool { return !absorbed.Gone[slug] }
 	}
 	if r.destination.Bundle, err = load.Bundle(plan, options); r.destination.Bundle == nil {
 		for _, d := range w.Report().All() {
@@ -220,7 +222,8 @@ func (r *run) suggestForRemaining(o AbsorbOptions, c absorb.Choice) {
 		}
 		return "tailor " + shell.Join(words)
 	}
-	if r.summary.Hint = c.Hint; len(c.Others) > 0 {
+	r.summary.Hint = c.Hint
+	if len(c.Others) > 0 {
 		r.suggestNext([]string{command(append([]string{"absorb"}, c.Others...)...),
 			"add cells for new configs, and remove the cells of deleted ones"})
 	}

@@ -34,7 +34,8 @@ func TestSavedDuringAbsorb(t *testing.T) {
 	for _, name := range []string{edited, "wide_q_amd64_cosi.yaml"} {
 		for n := 1; ; n += long.Rounds(7, 1) {
 			dir := t.TempDir()
-			o, config := wideWorkspace(t, dir, 1, 1), filepath.Join(dir, name)
+			o := wideWorkspace(t, dir, 1, 1)
+			config := filepath.Join(dir, name)
 			engine.Export(t.Context(), o, engine.RenderOptions{})
 			os.WriteFile(filepath.Join(dir, edited), []byte("version: 2\n"), 0o644)
 			ctx := &actsAt{Context: t.Context(), act: func() { os.WriteFile(config, []byte(saved), 0o644) }}

@@ -119,7 +119,8 @@ func (r *run) oldImageName(slug, digest string) string {
 // selectRecorded returns the test for the selection of the run. The name of an image selects its removed and skipped
 // cells too. recorded are the slugs that have been built, and current those of the workspace.
 func (r *run) selectRecorded(recorded []string, current map[string]bool) func(slug string) bool {
-	s, isSelected := r.Selection(), map[string]bool{}
+	s := r.Selection()
+	isSelected := map[string]bool{}
 	hasConditions := len(s.Select)+len(s.Slugs) > 0
 	s.Names = slices.DeleteFunc(slices.Clone(s.Names), func(name render.Arg) (isRemoved bool) {
 		for _, slug := range recorded {

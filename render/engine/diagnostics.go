@@ -44,7 +44,9 @@ func (d Diagnostics) Err() error {
 func (d Diagnostics) Print(w io.Writer, style diag.Printer, more ...diag.Diagnostic) error {
 	parts := append(slices.Clone(d.parts), diag.Part{List: more})
 	for i, part := range parts {
-		style.Prefix, style.Dir, style.Revision = part.Printer.Prefix, part.Printer.Dir, part.Printer.Revision
+		style.Prefix = part.Printer.Prefix
+		style.Dir = part.Printer.Dir
+		style.Revision = part.Printer.Revision
 		parts[i].Printer = style
 	}
 	return diag.Print(w, parts...)

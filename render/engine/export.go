@@ -49,7 +49,8 @@ func (r *run) useExportDir() error {
 	r.keepExported(r.plan)
 	r.report.Add(load.IgnoredIncludes(r.ctx, r.plan, "the exported configs")...)
 	o := exportOptions(r.workspace, r.renderOptions.OutputDir)
-	o.Trees, o.Brief = !r.renderOptions.Brief, r.renderOptions.Brief
+	o.Trees = !r.renderOptions.Brief
+	o.Brief = r.renderOptions.Brief
 	r.setOutputDir(layout.Export, o)
 	if r.renderOptions.Mode == Check {
 		r.startReview(r.workspace, o, exported.ForCheck)
@@ -103,7 +104,8 @@ func (r *run) reportDrifts() error {
 	if r.renderOptions.Mode != Check {
 		return nil
 	}
-	result, review := r.rendered, r.review
+	result := r.rendered
+	review := r.review
 	ignored := sync.OnceValue(func() map[string]bool {
 		all, _ := revision.IgnoredBelow(r.ctx, result.Dir) // at worst there is a warning too many
 		return all
@@ -118,7 +120,8 @@ func (r *run) reportDrifts() error {
 			result.Drifts = append(result.Drifts, left)
 			continue
 		}
-		result.Drifts[i], result.Differs = left, true
+		result.Drifts[i] = left
+		result.Differs = true
 		fmt.Fprintf(diffs, "%-9s  %s\n", output.Stale, diag.Clean(filepath.Join(result.Dir, left.Path)))
 	}
 	for _, d := range result.Drifts {

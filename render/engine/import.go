@@ -48,7 +48,8 @@ func (r *run) importConfigs(o ImportOptions) error {
 	}
 	cwd, _ := os.Getwd()
 	place := adopt.Root(o.Paths)
-	r.printer.Prefix, r.printer.Dir = relpath.FromCwd(place.Dir), relpath.Local(place.Dir, cwd)
+	r.printer.Prefix = relpath.FromCwd(place.Dir)
+	r.printer.Dir = relpath.Local(place.Dir, cwd)
 	if err := r.beginEditAt(place, o.DryRun); err != nil {
 		return err
 	}

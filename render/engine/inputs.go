@@ -16,7 +16,8 @@ type inputs struct {
 
 // inputsOf returns the inputs of a bundle. prefix turns an absolute directory into the start of the returned paths.
 func inputsOf(w *render.Workspace, b *bundle.Bundle, prefix func(root string) string) inputs {
-	workspace, root := prefix(w.Dir()), prefix(b.Dir)
+	workspace := prefix(w.Dir())
+	root := prefix(b.Dir)
 	files, searched, empty := w.Inputs()
 	return inputs{
 		files:      append(relpath.JoinAll(workspace, files), relpath.JoinAll(root, b.Files)...),

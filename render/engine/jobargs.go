@@ -61,7 +61,9 @@ func (r *run) argsToSelect(cells []jobs.Job, isAll bool) (args string, ok bool) 
 // enclosingSelection returns a narrow selection that includes cells: their images, and their values of the axes
 // that all of them have.
 func enclosingSelection(cells []jobs.Job) (s render.Selection) {
-	values, count, seen := map[string][]string{}, map[string]int{}, map[matrix.Pair]bool{}
+	values := map[string][]string{}
+	count := map[string]int{}
+	seen := map[matrix.Pair]bool{}
 	for i, c := range cells {
 		if i == 0 || c.Image != cells[i-1].Image {
 			s.Names = append(s.Names, Word(c.Image))
@@ -69,7 +71,8 @@ func enclosingSelection(cells []jobs.Job) (s render.Selection) {
 		for _, pair := range c.Axes {
 			count[pair.Axis]++
 			if !seen[pair] {
-				seen[pair], values[pair.Axis] = true, append(values[pair.Axis], pair.Value)
+				seen[pair] = true
+				values[pair.Axis] = append(values[pair.Axis], pair.Value)
 			}
 		}
 	}

@@ -73,7 +73,8 @@ func (r *run) addDigests(list []jobs.Job) error {
 	cells, err := load.Cells(r.plan, o)
 	for i, cell := range cells {
 		list[i].Need(ancestors(cell.Parents))
-		if list[i].Digest = cell.Digest; list[i].Operation != ic.Convert {
+		list[i].Digest = cell.Digest
+		if list[i].Operation != ic.Convert {
 			list[i].File = cell.Path
 		}
 	}

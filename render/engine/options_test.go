@@ -84,7 +84,9 @@ func TestCommandsUnknownFormat(t *testing.T) {
 
 func TestSummaryFiles(t *testing.T) {
 	enterSmall(t)
-	ctx, o, word := t.Context(), engine.Options{}, engine.Word
+	ctx := t.Context()
+	o := engine.Options{}
+	word := engine.Word
 	files := func(want string) func(*engine.Summary, engine.Diagnostics) {
 		return func(s *engine.Summary, problems engine.Diagnostics) {
 			t.Helper()

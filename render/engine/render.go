@@ -110,7 +110,8 @@ func (r *run) setRenderOptions(o RenderOptions) {
 
 // useRenderDir makes the output directory of `tailor render` the destination.
 func (r *run) useRenderDir() error {
-	o, w := r.renderOptions, r.workspace
+	o := r.renderOptions
+	w := r.workspace
 	// If the configs only go to the disk, the cells can drop their params and the texts can be packed.
 	r.plan.Lean = o.Brief && o.Mode != InMemory && o.Mode != Piped
 	r.setOutputDir(layout.Render, bundle.Options{

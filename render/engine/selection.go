@@ -69,7 +69,8 @@ func (r *run) keepNamedArches() {
 	if r.failed() {
 		return
 	}
-	names, isWanted := source.Values(r.arches), map[string]bool{}
+	names := source.Values(r.arches)
+	isWanted := map[string]bool{}
 	for _, c := range r.plan.Cells {
 		for _, o := range c.Outputs {
 			isWanted[o.Slug] = slices.Contains(names, c.Arch)
@@ -89,20 +90,24 @@ func (r *run) keepArch() {
 	if r.onlyArch == "" {
 		return
 	}
-	w, plan := r.workspace, r.plan
+	w := r.workspace
+	plan := r.plan
 	conditions, _ := matrix.ParseSelect(r.Select) // the plan has reported the faults
 	isArch := func(a matrix.Axis) bool { return a.Name == matrix.ArchAxis }
 	if len(r.Cells) > 0 || slices.ContainsFunc(conditions, isArch) || r.failed() {
 		return
 	}
-	named, others, otherArch := map[string]bool{}, map[string]bool{}, ""
+	named := map[string]bool{}
+	others := map[string]bool{}
+	otherArch := ""
 	for _, name := range r.Names {
 		named[w.Slug(name.Value)] = true
 	}
 	for _, c := range plan.Cells {
 		for _, o := range c.Outputs {
 			if c.Arch != r.onlyArch && !named[o.Slug] {
-				others[o.Slug], otherArch = true, c.Arch
+				others[o.Slug] = true
+				otherArch = c.Arch
 			}
 		}
 	}

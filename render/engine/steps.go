@@ -96,7 +96,8 @@ func (r *run) check() error {
 // findFiles finds the files that the configs name and the parents of each image, and computes the digests.
 func (r *run) findFiles() error {
 	r.collector.FindFiles(&r.report)
-	r.bundle, r.collector = r.collector.Bundle, nil // frees its caches
+	r.bundle = r.collector.Bundle
+	r.collector = nil // frees its caches
 	return r.stopIfFailed()
 }
 
@@ -104,7 +105,9 @@ func (r *run) findFiles() error {
 // lock. For `--check` it also prints the differences.
 func (r *run) compare() (err error) {
 	o := r.renderOptions
-	r.destination.Bundle, r.destination.Force, r.destination.Sync = r.bundle, o.Force, o.Sync
+	r.destination.Bundle = r.bundle
+	r.destination.Force = o.Force
+	r.destination.Sync = o.Sync
 	r.rendered = &Rendered{
 		Dir: r.destination.Dir, Configs: r.bundle.Configs,
 		inputs: inputsOf(r.workspace, r.bundle, filepath.Clean), overlaps: r.bundle.Overlaps,
@@ -117,7 +120,8 @@ func (r *run) compare() (err error) {
 		if err := r.compareReadOnly(); err != nil {
 			return err
 		}
-		if r.rendered.Changes = r.changes; o.Mode == Check {
+		r.rendered.Changes = r.changes
+		if o.Mode == Check {
 			r.rendered.Differs, err = r.changes.Diffs(bufio.NewWriter(cmp.Or(o.Diffs, io.Discard)))
 		}
 	case InMemory, Piped:

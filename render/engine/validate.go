@@ -32,7 +32,8 @@ func (r *run) validate(v ValidateOptions) ([]ImageInfo, error) {
 	if err := runSteps(r.open, r.planCells); err != nil {
 		return nil, err
 	}
-	w, hasChecker := r.workspace, checker != nil
+	w := r.workspace
+	hasChecker := checker != nil
 	r.bundleOptions = bundle.Options{
 		OutputDir: load.OutputDir(w), NoAssets: w.Settings.NoAssets, CheckOnly: !hasChecker, Trees: hasChecker,
 		Brief: true, Conversions: !hasChecker && slices.ContainsFunc(r.plan.Cells, convertsCell),

@@ -124,7 +124,8 @@ func (r *run) commitVariants(dryRun bool, text string) error {
 	if err := r.commit(false, r.sources.Summary("")+text); err != nil {
 		return err
 	}
-	w, command := r.workspace, "tailor render"
+	w := r.workspace
+	command := "tailor render"
 	if _, err := w.Stat(path.Join(cmp.Or(w.Settings.ExportDir, "."), render.OutputManifest)); err == nil {
 		command = "tailor export"
 	}

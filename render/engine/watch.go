@@ -73,7 +73,8 @@ func (r *run) watch(v *watchState, options RenderOptions, see func(Round)) error
 	}
 	var burst watch.Burst
 	for first := true; ; first = false {
-		round, before := Round{Root: v.root, Changed: burst.Paths, Lost: burst.Lost}, v.sources
+		round := Round{Root: v.root, Changed: burst.Paths, Lost: burst.Lost}
+		before := v.sources
 		round.Rendered, round.Diagnostics = Render(ctx, r.Options, options)
 		for _, d := range round.Diagnostics.Errors() {
 			if at := d.Primary().Span.File; first && at != nil && at.Kind == source.CommandLine {
@@ -126,7 +127,8 @@ func (v *watchState) updateWatches(w *watch.Watcher, r *Rendered) error {
 // recordInputs stores the inputs of a rendering. It adds the target of each symbolic link, because editing the target
 // raises no event for the link.
 func (v *watchState) recordInputs(in inputs) {
-	v.sources, v.assetDirs = slices.Clone(in.files), map[string]bool{}
+	v.sources = slices.Clone(in.files)
+	v.assetDirs = map[string]bool{}
 	for _, name := range in.files {
 		if _, err := os.Readlink(name); err == nil {
 			v.sources = append(v.sources, render.WithoutLinks(name))
@@ -144,7 +146,8 @@ func (v *watchState) recordInputs(in inputs) {
 // sourcesIn returns the sources in a burst. If only a directory is in the burst, and not its files, it returns the
 // directory.
 func sourcesIn(burst watch.Burst, sources []string) []string {
-	hasSource, hasChange := map[string]bool{}, map[string]bool{}
+	hasSource := map[string]bool{}
+	hasChange := map[string]bool{}
 	addUp := func(set map[string]bool, name string) {
 		for ; !set[name]; name = filepath.Dir(name) {
 			set[name] = true
@@ -188,7 +191,8 @@ func watchFault(dir string, err error) error {
 		dir = at.Path
 	}
 	dir = shownPath(relpath.FromCwd(dir))
-	why, help := diag.Cause(err), "make the directory readable, or run without `--watch`"
+	why := diag.Cause(err)
+	help := "make the directory readable, or run without `--watch`"
 	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EMFILE) {
 		why = "the system limit on watched files is reached"
 		help = "raise `fs.inotify.max_user_watches` and `fs.inotify.max_user_instances` with `sysctl`, " +

@@ -66,11 +66,13 @@ func blockLineSpans(n *yamltree.Node) []source.Span {
 	if !isBlock || len(lines) != 2+strings.Count(strings.TrimSuffix(n.Value, "\n"), "\n") {
 		return []source.Span{n.Span}
 	}
-	out, at := make([]source.Span, len(lines)), n.Span.Start
+	out := make([]source.Span, len(lines))
+	at := n.Span.Start
 	for i, line := range lines {
 		text := strings.TrimSpace(line)
 		start := at + strings.Index(line, text)
-		out[i], at = n.Span.File.Span(start, start+len(text)), at+len(line)
+		out[i] = n.Span.File.Span(start, start+len(text))
+		at += len(line)
 	}
 	return out[1:]
 }
@@ -79,7 +81,8 @@ func blockLineSpans(n *yamltree.Node) []source.Span {
 // list of places for each param in the value, including params inside other params. Both are nil if there is no scalar
 // at steps.
 func Cites(r render.Rendering, steps yamltree.Path) (own []source.Span, params [][]source.Span) {
-	value, events := r.Config.At(steps), r.Cell.History(configSection, steps)
+	value := r.Config.At(steps)
+	events := r.Cell.History(configSection, steps)
 	if value == nil || value.Kind != yamltree.Scalar || len(events) == 0 {
 		return nil, nil
 	}

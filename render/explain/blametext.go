@@ -24,13 +24,15 @@ var palette = []int{36, 33, 35, 32, 34, 31, 96, 93, 95, 92, 94, 91}
 // file in place of its path, and a list of the files comes first.
 func (p Printer) blameText(r render.Rendering, t screen.Terminal) string {
 	lines := Blame(r.Config)
-	texts, places := p.blameLines(r, lines, t), make([]string, len(lines))
+	texts := p.blameLines(r, lines, t)
+	places := make([]string, len(lines))
 	var files []*source.File
 	for i, l := range lines {
 		if l.Span.IsZero() {
 			continue
 		}
-		if places[i] = p.placeOf(l.Span).String(); !slices.Contains(files, l.Span.File) {
+		places[i] = p.placeOf(l.Span).String()
+		if !slices.Contains(files, l.Span.File) {
 			files = append(files, l.Span.File)
 		}
 	}
@@ -75,10 +77,13 @@ func (p Printer) blameLines(r render.Rendering, lines []Line, t screen.Terminal)
 		if l.Part > 0 {
 			continue
 		}
-		separator, seen := "  # with ", map[place]bool{}
+		separator := "  # with "
+		seen := map[place]bool{}
 		for _, at := range p.placesOf(l.Params(r)) {
 			if !seen[at] {
-				texts[i], separator, seen[at] = texts[i]+separator+at.String(), ", ", true
+				texts[i] += separator + at.String()
+				separator = ", "
+				seen[at] = true
 			}
 		}
 	}

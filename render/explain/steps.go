@@ -143,7 +143,8 @@ func describeEvent(e directives.Event) string {
 	if e.Repeated || e.Directive != "" {
 		return describeOverride(e)
 	}
-	value, by := describeValue(directives.Body(e.Node)), e.Priority.By()
+	value := describeValue(directives.Body(e.Node))
+	by := e.Priority.By()
 	switch {
 	case e.Outranked:
 		return value + by + " is overridden"

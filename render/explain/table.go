@@ -47,12 +47,14 @@ func (l layout) foldRow(line string, fields []string, indent string) string {
 	if tight := strings.TrimRight(indent+strings.Join(fields, "  "), " "); screen.Width(tight) <= l.width {
 		return tight
 	}
-	moved, indent := "", indent+"       "
+	moved := ""
+	indent += "       "
 	for _, field := range slices.Backward(fields[min(2, len(fields)):]) {
 		if screen.Width(line) <= l.width {
 			break
 		}
-		line, moved = strings.TrimRight(strings.TrimSuffix(line, field), " "), strings.TrimSpace(field+"  "+moved)
+		line = strings.TrimRight(strings.TrimSuffix(line, field), " ")
+		moved = strings.TrimSpace(field + "  " + moved)
 	}
 	if moved == "" {
 		return l.wrap(line, indent)
@@ -63,13 +65,17 @@ func (l layout) foldRow(line string, fields []string, indent string) string {
 // wrap breaks a long line at blanks, and indents the lines after the first.
 func (l layout) wrap(line, indent string) string {
 	var out []byte
-	used, isEmpty := 0, true
+	used := 0
+	isEmpty := true
 	for word := range strings.SplitAfterSeq(line, " ") {
 		size := screen.Width(strings.TrimSuffix(word, " "))
 		if size > 0 && !isEmpty && used+size > l.width {
-			out, used = append(bytes.TrimRight(out, " "), "\n"+indent...), len(indent)
+			out = append(bytes.TrimRight(out, " "), "\n"+indent...)
+			used = len(indent)
 		}
-		out, used, isEmpty = append(out, word...), used+size+1, isEmpty && size == 0
+		out = append(out, word...)
+		used += size + 1
+		isEmpty = isEmpty && size == 0
 	}
 	return string(out)
 }

@@ -16,7 +16,8 @@ func scopesOf(base *layer, others []*layer, documents values) []*layer {
 	var out []*layer
 	for _, l := range append([]*layer{base}, others...) {
 		if l == base || len(l.when) == 1 && len(l.cells) > 2 {
-			l.facts, out = newFacts(documents, l.cells), append(out, l)
+			l.facts = newFacts(documents, l.cells)
+			out = append(out, l)
 		}
 	}
 	return out
@@ -50,7 +51,8 @@ func (img *Image) families(axis int, scopes []*layer) []*layer {
 
 // byValues adds up the facts that hold for all cells of the same values. Those that save most lines come first.
 func (fs *facts) byValues(cells []int, value func(cell int) string) []*fact {
-	size, sums := count(cells, value), map[string]*fact{}
+	size := count(cells, value)
+	sums := map[string]*fact{}
 	for _, f := range fs.byText {
 		has := count(f.cells, value)
 		whole := slices.DeleteFunc(slices.Clone(f.cells), func(cell int) bool { return has[value(cell)] < size[value(cell)] })

@@ -29,7 +29,8 @@ func (img *Image) fileParam() string { return img.takenNames().take("file") }
 // nameFiles finds out how the configs are named. If no rule holds for all, the name is a param. Then it returns the
 // default of the param, and the other cells keep theirs.
 func (img *Image) nameFiles(documents values) (usual string) {
-	names, extensions := make([]string, 0, len(documents)), make([]string, 0, len(documents))
+	names := make([]string, 0, len(documents))
+	extensions := make([]string, 0, len(documents))
 	for cell, d := range documents {
 		names = append(names, d.Get("params").Children[0].Scalar.Value)
 		extensions = append(extensions, strings.TrimSuffix(path.Ext(img.Configs[cell].FileName()), ".yaml"))
@@ -52,7 +53,8 @@ func (img *Image) nameFiles(documents values) (usual string) {
 
 // usualName returns the template that gives most configs their names, or "". It removes the params of these configs.
 func (img *Image) usualName(documents values) string {
-	best, users := "", partition{}
+	best := ""
+	users := partition{}
 	for cell, c := range img.Configs {
 		params := documents[cell].Get("params")
 		pattern := params.Children[0].Scalar.Value

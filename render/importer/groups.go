@@ -14,12 +14,16 @@ const related = 0.62
 //
 // Deprecated: [Image.Files] gives each family of configs a fragment, so they need not be parted.
 func Groups(configs []Config) [][]Config {
-	values, names := map[string]map[string]bool{}, map[string]map[string]bool{}
+	values := map[string]map[string]bool{}
+	names := map[string]map[string]bool{}
 	for _, c := range configs {
-		values[c.Name], names[c.Name] = map[string]bool{}, map[string]bool{}
+		values[c.Name] = map[string]bool{}
+		names[c.Name] = map[string]bool{}
 		for _, l := range yamltree.Lines(c.root()) {
-			if at := l.Steps.General().String(); l.Node.Size() == 1 {
-				values[c.Name][at], values[c.Name][at+"="+l.Node.Value] = true, true
+			at := l.Steps.General().String()
+			if l.Node.Size() == 1 {
+				values[c.Name][at] = true
+				values[c.Name][at+"="+l.Node.Value] = true
 			}
 		}
 		for _, word := range words(c.Name) {

@@ -129,9 +129,11 @@ type File struct {
 // Files returns the files of the image: its definition, the fragments in the order in which they apply, and the files
 // that they include.
 func (img *Image) Files() []File {
-	cells, documents := make([]matrix.Cell, len(img.Configs)), values{}
+	cells := make([]matrix.Cell, len(img.Configs))
+	documents := values{}
 	for i := range img.Configs {
-		cells[i], documents[i] = img.Configs[i].Cell, img.document(&img.Configs[i])
+		cells[i] = img.Configs[i].Cell
+		documents[i] = img.document(&img.Configs[i])
 	}
 	shareTexts(documents, cells)
 	usual := img.nameFiles(documents)

@@ -37,7 +37,8 @@ type layers struct {
 func (img *Image) layers(cells []matrix.Cell, documents values) *layers {
 	ls := &layers{&layer{}, make([][]*layer, len(cells)), make([][]*layer, len(cells)), map[matrix.Pair]*layer{}}
 	for cell := range cells {
-		ls.base.cells, ls.shared[cell] = append(ls.base.cells, cell), []*layer{ls.base}
+		ls.base.cells = append(ls.base.cells, cell)
+		ls.shared[cell] = []*layer{ls.base}
 	}
 	all := combinationsOf(img.Matrix, cells)
 	scopes := scopesOf(ls.base, all, documents)
@@ -45,7 +46,8 @@ func (img *Image) layers(cells []matrix.Cell, documents values) *layers {
 		all = append(all, img.families(axis, scopes)...)
 	}
 	for _, l := range all {
-		l.fragment, l.fixed = cover.For(img.Matrix, l.when), img.fixed(l.cells)
+		l.fragment = cover.For(img.Matrix, l.when)
+		l.fixed = img.fixed(l.cells)
 	}
 	slices.SortFunc(all, func(a, b *layer) int { return fragments.Compare(a.fragment, b.fragment) })
 	for i, l := range all {
@@ -94,7 +96,8 @@ func combinationsOf(m matrix.Matrix, cells []matrix.Cell) []*layer {
 			l := known[key.String()]
 			if l == nil {
 				l = &layer{when: when}
-				known[key.String()], all = l, append(all, l)
+				known[key.String()] = l
+				all = append(all, l)
 			}
 			l.cells = append(l.cells, i)
 		}

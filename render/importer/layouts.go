@@ -17,14 +17,16 @@ import (
 // shareLayouts makes disk layouts equal that differ in sizes only, with a param for each such size. Unless all cells
 // then have the same one, it moves each layout into a file that the documents include.
 func (img *Image) shareLayouts(documents values) []File {
-	shapes, order := partition{}, make([]string, 0, len(documents))
+	shapes := partition{}
+	order := make([]string, 0, len(documents))
 	for cell := range len(documents) {
 		if v := documents[cell].Get("config").Get(ic.LayoutKey); v != nil && ic.IsLayout(v.Tree()) {
 			order = append(order, shape(v))
 			shapes.add(order[len(order)-1], cell, v)
 		}
 	}
-	files, taken := make([]File, 0, len(shapes)), newNames()
+	files := make([]File, 0, len(shapes))
+	taken := newNames()
 	for _, key := range distinct(order) {
 		l := &layer{cells: slices.Sorted(maps.Keys(shapes[key]))}
 		l.fixed = img.fixed(l.cells)
@@ -114,7 +116,8 @@ func (s sizes) toParams(at, owner string, copies []*styled.Value) (typed bool) {
 	for i, v := range copies {
 		typed = typed || v.Scalar.Type != yamltree.String
 		s.documents[i].Get("params").Add(styled.Join(v).As(name))
-		v.Scalar, v.Comments = styled.Text(template.Ref(name)).Scalar, styled.Comments{}
+		v.Scalar = styled.Text(template.Ref(name)).Scalar
+		v.Comments = styled.Comments{}
 	}
 	return typed
 }

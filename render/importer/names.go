@@ -41,14 +41,16 @@ func guess(configs []Config, taken []string) []axis {
 	}
 	out := make([]axis, 0, len(columns))
 	for _, values := range columns {
-		name, empty := axisName(values, taken), "plain"
+		name := axisName(values, taken)
+		empty := "plain"
 		if slices.Contains(values, empty) {
 			empty = newNames(values...).take("none")
 		}
 		for i, v := range values {
 			values[i] = cmp.Or(v, empty)
 		}
-		out, taken = append(out, axis{name, values}), append(taken, name)
+		out = append(out, axis{name, values})
+		taken = append(taken, name)
 	}
 	return out
 }
@@ -58,7 +60,8 @@ func guess(configs []Config, taken []string) []axis {
 func cut(names []string, most int) [][][]string {
 	ways := [][][]string{{slices.Clone(names)}}
 	for _, find := range []func(s, sep string) int{strings.Index, strings.LastIndex} {
-		left, right := slices.Clone(names), make([]string, len(names))
+		left := slices.Clone(names)
+		right := make([]string, len(names))
 		for i, name := range names {
 			if at := find(name, "-"); at >= 0 {
 				left[i], right[i] = name[:at], name[at+1:]
@@ -80,10 +83,14 @@ func cut(names []string, most int) [][][]string {
 // compareWays puts the better way first: with most combinations there, with more axes, with fewer values.
 func compareWays(a, b [][]string) int {
 	rank := func(columns [][]string) []int {
-		product, values, axes := 1, 0, 0
+		product := 1
+		values := 0
+		axes := 0
 		for _, c := range columns {
 			n := len(distinct(c))
-			product, values, axes = product*n, values+n, axes+min(1, n-1)
+			product *= n
+			values += n
+			axes += min(1, n-1)
 		}
 		there := combinations(columns)
 		return []int{-10 * there / (6 * product), -axes, 2*values + product - there}
@@ -121,7 +128,8 @@ func axisName(values, taken []string) string {
 // byPattern finds the axes that a `fileName` uses in the names of files. misfit is the first name that does not fit.
 func byPattern(fileName string, configs []Config) (out []axis, misfit string) {
 	names := template.Names(fileName)
-	ways, seen := make([][][]string, len(configs)), map[string]bool{}
+	ways := make([][][]string, len(configs))
+	seen := map[string]bool{}
 	for i, c := range configs {
 		// a.yaml and a.yml would be one cell.
 		if ways[i] = template.Match(fileName, c.Name, cover.Allows); ways[i] == nil || seen[c.Name] {

@@ -97,7 +97,8 @@ func repository(r maker) map[string]string {
 	out := map[string]string{}
 	for range 1 + r.IntN(4) {
 		family := pick(r, []string{"", "a/", "a/base/", "b/a/", ".c [d]/"}) + pick(r, keys)
-		configs, extension := drifted(r.Rand), pick(r, []string{".yaml", ".yaml", ".yml"})
+		configs := drifted(r.Rand)
+		extension := pick(r, []string{".yaml", ".yaml", ".yml"})
 		for _, name := range slices.Sorted(maps.Keys(configs)) {
 			disk := pick(r, []string{"", "maxSize: 9G, ", "maxSize: 8G, "}) + "partitions: [{ id: " + pick(r, keys[:2]) +
 				", size: " + pick(r, []string{"1G", "2G", "4096"}) + " }]"
@@ -257,7 +258,9 @@ func drifted(random *rand.Rand) map[string]string {
 		configs[i] = base
 	}
 	for range 1 + r.IntN(10) {
-		axis, value, seed := r.IntN(len(cells[0])), r.IntN(5), r.Uint64()
+		axis := r.IntN(len(cells[0]))
+		value := r.IntN(5)
+		seed := r.Uint64()
 		for i, c := range cells {
 			if value == 4 || strings.HasSuffix(c[axis], strconv.Itoa(value)) {
 				configs[i] = maker{rand.New(rand.NewPCG(seed, 0))}.change(configs[i], 3)

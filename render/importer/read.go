@@ -31,20 +31,23 @@ const (
 // once. The configs lie in dir, all of them.
 func Read(args []render.Arg) (dir string, configs []Config, skipped []string, faults []diag.Diagnostic) {
 	var commands []string
-	seen, exported := map[string]bool{}, map[string]bool{}
+	seen := map[string]bool{}
+	exported := map[string]bool{}
 	for _, arg := range args {
 		name := filepath.ToSlash(filepath.Clean(arg.Value))
 		if seen[name] {
 			continue
 		}
 		seen[name] = true
-		in, base := path.Dir(name), path.Base(name)
+		in := path.Dir(name)
+		base := path.Base(name)
 		if base == layout.Image || base == layout.Workspace || layout.IsFragment(path.Join(in, base)) {
 			skipped = append(skipped, name)
 			continue
 		}
 		if command := "tailor import " + path.Join(in, "*.yaml"); !slices.Contains(commands, command) {
-			dir, commands = in, append(commands, command)
+			dir = in
+			commands = append(commands, command)
 		}
 		c, found := read(arg, name)
 		c.Name = strings.TrimSuffix(base, path.Ext(base))
@@ -53,7 +56,8 @@ func Read(args []render.Arg) (dir string, configs []Config, skipped []string, fa
 				"rename `"+name+"`"))
 		}
 		exported[c.FileName()] = true
-		configs, faults = append(configs, c), append(faults, found...)
+		configs = append(configs, c)
+		faults = append(faults, found...)
 	}
 	if len(commands) > 1 {
 		faults = append(faults, diag.New(CodeNotOne, args[0].Span,
@@ -73,7 +77,8 @@ func read(arg render.Arg, name string) (c Config, _ []diag.Diagnostic) {
 	}
 	c.File = source.New(name, raw)
 	root, faults := yamltree.Parse(c.File)
-	if c.Root = root; root != nil && root.Kind != yamltree.Map {
+	c.Root = root
+	if root != nil && root.Kind != yamltree.Map {
 		faults = append(faults, diag.New(CodeNoConfig, root.Shown(nil), "a config must be a map, not a "+root.Kind.String(),
 			"omit this file"))
 	}

@@ -76,7 +76,8 @@ func withAxis(text string, pin matrix.Pair) string {
 	}
 	var out strings.Builder
 	for i, part := range strings.Split(text, pin.Value) {
-		before, after := out.String()[max(0, out.Len()-1):], part[:min(1, len(part))]
+		before := out.String()[max(0, out.Len()-1):]
+		after := part[:min(1, len(part))]
 		switch {
 		case i == 0:
 		case before == "$" || before == "{" || after == "}" || matrix.ValidName(before) || matrix.ValidName(after):

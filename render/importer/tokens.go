@@ -25,7 +25,8 @@ var findJoinedArch = sync.OnceValue(func() *regexp.Regexp {
 func cutArch(name string) (rest []string, arch string) {
 	rest = words(findJoinedArch().ReplaceAllString(name, "$1-$2$3"))
 	for i, word := range rest {
-		switch word = strings.ToLower(word); {
+		word = strings.ToLower(word)
+		switch {
 		case word == "arm64" || word == "aarch64":
 			return slices.Delete(rest, i, i+1), "arm64"
 		case word == "amd64" || word == "x64":
@@ -39,10 +40,12 @@ func cutArch(name string) (rest []string, arch string) {
 
 // arches returns the architecture of each config, by its name or else by its directory. It returns nil if none tells.
 func arches(configs []Config) []string {
-	out, told := make([]string, len(configs)), false
+	out := make([]string, len(configs))
+	told := false
 	for i, c := range configs {
 		arch, _ := Arch(c.Dir, c.Name)
-		out[i], told = cmp.Or(arch, matrix.DefaultArch), told || arch != ""
+		out[i] = cmp.Or(arch, matrix.DefaultArch)
+		told = told || arch != ""
 	}
 	if !told {
 		return nil
@@ -93,7 +96,8 @@ func distinct(texts []string) []string {
 	seen := map[string]bool{}
 	for _, t := range texts {
 		if !seen[t] {
-			out, seen[t] = append(out, t), true
+			out = append(out, t)
+			seen[t] = true
 		}
 	}
 	return out

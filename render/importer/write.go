@@ -34,7 +34,8 @@ func (p *placer) files(documents placed, cells []matrix.Cell, usualName string) 
 func fileText(file, document *styled.Value) string {
 	for _, key := range []string{"outputs", "params", "config"} {
 		if v := document.Get(key); v != nil {
-			v.Gap, v.Flow = true, false
+			v.Gap = true
+			v.Flow = false
 			file.Add(v)
 		}
 	}
@@ -92,7 +93,9 @@ func entry(in, empty *styled.Value) *styled.Value {
 
 // definition returns what an image has besides the sections that merge.
 func (img *Image) definition(cells []matrix.Cell) *styled.Value {
-	generated, axes, selection := styled.Texts(img.Generated), styled.Map(), styled.Map()
+	generated := styled.Texts(img.Generated)
+	axes := styled.Map()
+	selection := styled.Map()
 	generated.Comments[styled.Above] = "# These files did not exist when the configs were imported.\n# Remove an entry " +
 		"unless your build creates its files: changes to them will not trigger a rebuild.\n"
 	for _, axis := range img.Matrix {
@@ -105,7 +108,8 @@ func (img *Image) definition(cells []matrix.Cell) *styled.Value {
 	}
 	out := styled.Map(styled.Text(img.Name).As("name"), styled.Text(img.FileName).As("fileName"))
 	for _, v := range []*styled.Value{generated.As("generated"), axes.As("matrix"), selection.As("selectors")} {
-		if v.Gap = true; v.Children != nil {
+		v.Gap = true
+		if v.Children != nil {
 			out.Add(v)
 		}
 	}
@@ -119,7 +123,8 @@ func selectors(list []matrix.Selector) *styled.Value {
 		pins := styled.Map().Inline()
 		for _, pin := range s {
 			values := styled.Texts(pin.Values)
-			if pins.Flow = pins.Flow && values.Flow; len(pin.Values) == 1 {
+			pins.Flow = pins.Flow && values.Flow
+			if len(pin.Values) == 1 {
 				values = values.Children[0]
 			}
 			pins.Add(values.As(pin.Name))

@@ -56,7 +56,9 @@ func (o object) shorten(suffix string) (variables object) {
 	for i, m := range o {
 		name := m.name + suffix
 		if saved := len(fmt.Sprint(m.value)) - len("$"+name); length > gitLabValues && saved > 0 {
-			variables, o[i].value, length = append(variables, member{name, m.value}), "$"+name, length-saved
+			variables = append(variables, member{name, m.value})
+			o[i].value = "$" + name
+			length -= saved
 		}
 	}
 	return variables

@@ -99,9 +99,11 @@ func GitHub(w io.Writer, list []Job) error {
 // become variables such as `axis_edition`. Every job has all of them, because Azure Pipelines does not replace unset
 // variables; those without a value are empty. With a variable, the line is a command that sets it as an output.
 func Azure(w io.Writer, list []Job, variable string) error {
-	names, list := make([]string, len(list)), slices.Clone(list)
+	names := make([]string, len(list))
+	list = slices.Clone(list)
 	for i, job := range list {
-		names[i], list[i] = job.Name, job.withArch()
+		names[i] = job.Name
+		list[i] = job.withArch()
 	}
 	axes := variables(list)
 	all := make(object, len(list))
@@ -158,7 +160,8 @@ func variables(list []Job) func(Job) object {
 	for _, job := range list {
 		for _, name := range job.axes {
 			if !slices.Contains(names, name) {
-				names, texts = append(names, name), append(texts, "axis_"+name)
+				names = append(names, name)
+				texts = append(texts, "axis_"+name)
 			}
 		}
 	}

@@ -54,11 +54,13 @@ func listSlugs(parts, cells []Job, workspace string) {
 		for _, cell := range cells[:part.Cells] {
 			for _, slug := range append(slices.Clip(cell.Parents), cell.Slug) {
 				if !listed[slug] {
-					words, listed[slug] = append(words, "--cell", slug), true
+					words = append(words, "--cell", slug)
+					listed[slug] = true
 				}
 			}
 		}
-		parts[i].Args, cells = strings.TrimSpace(strings.Join(words, " ")), cells[part.Cells:]
+		parts[i].Args = strings.TrimSpace(strings.Join(words, " "))
+		cells = cells[part.Cells:]
 	}
 }
 
@@ -106,7 +108,8 @@ func (j *Job) shared() []*string {
 // common returns one job for the cells of several, with the values that they share.
 func common(list []Job) Job {
 	job := list[0]
-	job.Cells, job.Parents = len(list), nil
+	job.Cells = len(list)
+	job.Parents = nil
 	for at, other := range list[1:] {
 		theirs := other.shared()
 		for i, field := range job.shared() {

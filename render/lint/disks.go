@@ -69,7 +69,8 @@ func partitionsHelp(disk *yamltree.Node, old, added []string) (help string) {
 	if len(old) == 0 || len(slices.DeleteFunc(added, isOld)) == 0 {
 		return help
 	}
-	last, id := partitions[len(partitions)-1], old[len(old)-1]
+	last := partitions[len(partitions)-1]
+	id := old[len(old)-1]
 	if size := last.Get("size"); last.Get("end").IsNull() && (size.IsNull() || size.Value == "grow") {
 		help += "\n`" + id + "` fills the disk and must stay last, so put new partitions before it:\n" +
 			"`partitions: { $insert: { before: { $match: { id: " + id + " } }, items: [...] } }`"

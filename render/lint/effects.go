@@ -90,11 +90,14 @@ func (l *Linter) foldFollowUps() {
 		render.CodeLeftEmpty: render.CodeIdleUnset, render.CodeAfterFill: render.CodeRemoveUnmatched,
 	}
 	for key, e := range l.effects {
-		if other := l.effects[effectKey{causes[key.code], key.at}]; e.isIdle() && other.isIdle() {
-			cause, d := other.warning, e.warning
-			cause.Notes, cause.Labels = append(slices.Clip(cause.Notes), d.Message), append(cause.Labels, d.Labels[1:]...)
-			e.warning = nil
+		other := l.effects[effectKey{causes[key.code], key.at}]
+		if !e.isIdle() || !other.isIdle() {
+			continue
 		}
+		cause := other.warning
+		cause.Notes = append(slices.Clip(cause.Notes), e.warning.Message)
+		cause.Labels = append(cause.Labels, e.warning.Labels[1:]...)
+		e.warning = nil
 	}
 }
 

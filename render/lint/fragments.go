@@ -73,7 +73,8 @@ func (l *Linter) featureWithoutFile(img *render.Image) {
 	hasFile := map[string]bool{}
 	for _, f := range img.Fragments {
 		if f.Feature != "" {
-			names, hasFile[f.Feature] = append(names, f.Feature), true
+			names = append(names, f.Feature)
+			hasFile[f.Feature] = true
 		}
 	}
 	for _, item := range img.Node().Get("features").List() {

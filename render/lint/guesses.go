@@ -30,7 +30,8 @@ func (l *Linter) checkUniqueKeys(p directives.Place, _ []*facts) {
 			continue
 		}
 		first := cmp.Or(seen[name.Value], item)
-		if seen[name.Value] = first; first.Span.File != item.Span.File && !yamltree.Equal(first, item) {
+		seen[name.Value] = first
+		if first.Span.File != item.Span.File && !yamltree.Equal(first, item) {
 			l.report.Add(warning(render.CodeNamesake,
 				"the list ends up with two items that have `"+key+": "+name.Value+"`",
 				"lists are appended; to change the first item, write `$merge: { key: "+key+", items: [...] }`",

@@ -37,7 +37,8 @@ func (l *Linter) checkMisspeltItem(img *render.Image, s docValue) bool {
 	if key == "" {
 		return false
 	}
-	name, names := s.node.Get(key).Value, l.earlierKeyValues(img, s, key)
+	name := s.node.Get(key).Value
+	names := l.earlierKeyValues(img, s, key)
 	i := slices.IndexFunc(names, func(other string) bool { return isTypo(name, other) })
 	if i >= 0 {
 		l.deferWarning(warning(render.CodeNoTarget, "no inherited item has `"+key+": "+name+"`, so this one is added",
@@ -83,7 +84,9 @@ func suggestMatch(removal *yamltree.Node, list []*yamltree.Node) string {
 	var keys, names, texts []string
 	for _, n := range list {
 		if key, name := items.ID(n); key != "" {
-			keys, names, texts = append(keys, key), append(names, name.Value), append(texts, yamledit.Flow(name))
+			keys = append(keys, key)
+			names = append(names, name.Value)
+			texts = append(texts, yamledit.Flow(name))
 		}
 	}
 	name := diag.Nearest(items.Name(cmp.Or(removal.Get(directives.KeyMatch), removal)), names)

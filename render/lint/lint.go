@@ -62,7 +62,8 @@ func New(w *render.Workspace, plan *render.Plan) *Linter {
 		removals: map[*yamltree.Node]*removeTargets{}, configWarnings: map[configWarningID]configWarning{},
 		undone: map[undoneID]*undoneItem{}, listFiles: map[string][]*yamltree.Node{}, settlesTie: map[*source.File]bool{},
 	}
-	plan.Observe, plan.Inspect = chainHooks(plan.Observe, l.observeMerge), chainHooks(plan.Inspect, l.inspectConfig)
+	plan.Observe = chainHooks(plan.Observe, l.observeMerge)
+	plan.Inspect = chainHooks(plan.Inspect, l.inspectConfig)
 	return l
 }
 
@@ -101,7 +102,8 @@ func (l *Linter) run(one lint) {
 	values := []*yamltree.Node{l.w.Params(), l.w.DefaultOutputs()}
 	for _, img := range l.plan.Images() {
 		for _, doc := range img.Documents() {
-			if values = append(values, doc); one.document != nil {
+			values = append(values, doc)
+			if one.document != nil {
 				one.document(l, img, doc)
 			}
 		}

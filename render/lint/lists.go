@@ -32,7 +32,8 @@ func (r *removeTargets) add(list []*yamltree.Node) {
 	}
 	for _, n := range list {
 		if !r.seen[n.Span] {
-			r.seen[n.Span], r.inherited = true, append(r.inherited, n)
+			r.seen[n.Span] = true
+			r.inherited = append(r.inherited, n)
 		}
 	}
 }
@@ -44,7 +45,8 @@ func (l *Linter) recordRemoves(e directives.Event, _ *facts) {
 	if remove == nil || e.Outranked {
 		return
 	}
-	gone, allMatched := directives.NewFinder(e.Gone), true
+	gone := directives.NewFinder(e.Gone)
+	allMatched := true
 	for _, item := range remove.Items {
 		q := effectKey{render.CodeRemoveUnmatched, item.Span}
 		l.effectOf(q).effective = l.effectOf(q).effective || len(gone.Find(item)) > 0
@@ -78,7 +80,8 @@ func (l *Linter) unmatchedRemoves() {
 			d := warning(render.CodeRemoveUnmatched, "this `$remove` item matches nothing in any cell",
 				"write the item exactly as it was added, including any `${...}`, or remove it", item.Label(""))
 			if other := finder.Respelled(item); other != nil {
-				d.Severity, d.Help = diag.Error, directives.Meant(other)
+				d.Severity = diag.Error
+				d.Help = directives.Meant(other)
 				d.Labels = append(d.Labels, other.Label("written like this in the list"))
 			} else if len(remove.Items)*len(inherited) < maxSuggestionPairs {
 				d.Notes = didYouMeanNotes(cmp.Or(finder.Near(item), suggestMatch(item, inherited)))

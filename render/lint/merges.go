@@ -31,7 +31,8 @@ func (l *Linter) unorderedSet(p directives.Place, events []directives.Event) {
 	if len(sets) < 2 {
 		return
 	}
-	last, before := sets[len(sets)-1], sets[len(sets)-2]
+	last := sets[len(sets)-1]
+	before := sets[len(sets)-2]
 	if !isTie(before, last) {
 		if len(sets) > 2 && isTie(sets[len(sets)-3], before) { // last settles it, even with the value that wins anyway
 			l.effectOf(effectKey{render.CodeIdleSet, directives.Visible(last.Node).Span}).effective = true

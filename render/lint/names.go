@@ -55,11 +55,14 @@ func (l *Linter) checkScriptVars(_ *render.Image, doc *yamltree.Node) {
 // checkAssignedVars warns of the variables that the script n assigns and then uses as `${name}`. Offsets in n's value
 // differ from those in its source text, so it maps the nth occurrence of a word in the value to the nth in the source.
 func (l *Linter) checkAssignedVars(n *yamltree.Node) {
-	text, script, warned := n.Span.Text(), n.Value, map[string]bool{}
+	text := n.Span.Text()
+	script := n.Value
+	warned := map[string]bool{}
 	// mask them: not all are valid in a shell, and a part may have filled some in
 	for _, name := range template.Names(text) {
 		filler := strings.Repeat("_", len(template.Ref(name)))
-		text, script = template.Replace(text, name, filler), template.Replace(script, name, filler)
+		text = template.Replace(text, name, filler)
+		script = template.Replace(script, name, filler)
 	}
 	for _, a := range shell.Assignments(strings.ReplaceAll(script, template.Escape("${"), "_${")) {
 		nth := strings.Count(script[:a.Start], a.Name)
@@ -70,7 +73,8 @@ func (l *Linter) checkAssignedVars(n *yamltree.Node) {
 		end := len(text) - len(pieces[nth+1])
 		assignsParam := template.Index(n.Value[a.Start:a.End], a.Name) >= 0 ||
 			template.Index(strings.TrimLeft(n.Span.Text()[end:], `="'\`), a.Name) == 0 // as in `v=${v}`
-		if warned[a.Name] = !assignsParam; !assignsParam {
+		warned[a.Name] = !assignsParam
+		if !assignsParam {
 			l.warnCapturedVar(n, a.Name, end, labelAt(n, n.Span.File.Span(n.Span.Start+end-len(a.Name), n.Span.Start+end)))
 		}
 	}

@@ -112,7 +112,8 @@ func (l *Linter) factsAt(p directives.Place) []*facts {
 		cached := state.facts[c.Node]
 		i := slices.IndexFunc(cached, func(f *facts) bool { return f.contribution == c })
 		if i < 0 {
-			i, cached = len(cached), append(cached, l.newFacts(c))
+			i = len(cached)
+			cached = append(cached, l.newFacts(c))
 			state.indexItems(cached[i])
 			state.facts[c.Node] = cached
 		}
@@ -123,9 +124,11 @@ func (l *Linter) factsAt(p directives.Place) []*facts {
 
 // newFacts computes the facts of c, except those about list items. It also marks the `$insert` anchors of c as matched.
 func (l *Linter) newFacts(c directives.Contribution) *facts {
-	n, isDefault := c.Node, c.Priority == directives.Default
+	n := c.Node
+	isDefault := c.Priority == directives.Default
 	for n.Get(directives.KeyDefault) != nil || n.Get(directives.KeyForce) != nil {
-		n, isDefault = n.Entries[0].Value, n.Get(directives.KeyDefault) != nil
+		isDefault = n.Get(directives.KeyDefault) != nil
+		n = n.Entries[0].Value
 	}
 	f := &facts{
 		contribution: c, node: n, pending: effectKeys(n), displaces: directives.Displaces(n),

@@ -107,7 +107,8 @@ type undoneItem struct {
 // does so on purpose, for example to reinstall a package.
 func (l *Linter) recordIfUndone(cell *render.Cell, pair ic.Opposite, losers, winners []mention) {
 	byOrder := func(a, b mention) int { return compareOrder(cell, a.item, b.item) }
-	loser, winner := slices.MaxFunc(losers, byOrder), slices.MaxFunc(winners, byOrder)
+	loser := slices.MaxFunc(losers, byOrder)
+	winner := slices.MaxFunc(winners, byOrder)
 	if byOrder(loser, winner) <= 0 {
 		return
 	}
@@ -132,7 +133,8 @@ func (l *Linter) reportUndone() {
 	})
 	removals := map[list][]string{}
 	for _, u := range all {
-		at, written := list{u.pair, u.parent.Span}, u.winner.name
+		at := list{u.pair, u.parent.Span}
+		written := u.winner.name
 		if hadTemplate(written) { // `$remove` compares the items before their names are filled in
 			written = yamledit.String(strings.Trim(written.Span.Text(), `"'`))
 		}
@@ -161,7 +163,8 @@ func (u *undoneItem) help(items []string) string {
 			"` it only in the cells that need it"
 	}
 	const maxQuotedItems = 5
-	removal, existing := directives.KeyRemove+": ["+strings.Join(items, ", ")+"]", u.parent.Get(key)
+	removal := directives.KeyRemove + ": [" + strings.Join(items, ", ") + "]"
+	existing := u.parent.Get(key)
 	isIncluded := func(n *yamltree.Node) bool { return n.Span.File != u.parent.Span.File }
 	switch {
 	case existing == nil:

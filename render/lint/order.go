@@ -27,7 +27,8 @@ func compareOrder(cell *render.Cell, a, b *yamltree.Node) int {
 	if other := layerOf(cell, b); layer != other || layer == nil {
 		return slices.Index(cell.Layers, layer) - slices.Index(cell.Layers, other)
 	}
-	x, y := useChain(layer.Includes, a), useChain(layer.Includes, b)
+	x := useChain(layer.Includes, a)
+	y := useChain(layer.Includes, b)
 	shared := min(len(x), len(y))
 	return cmp.Or(slices.CompareFunc(x[:shared], y[:shared], source.Span.Compare), len(y)-len(x))
 }
@@ -60,7 +61,8 @@ func findInSource(cell *render.Cell, item *yamltree.Node) (parent *yamltree.Node
 			owners[e.Key] = s.node
 		}
 		if s.node.Span == item.Span && s.item != nil && s.item.node == s.node {
-			parent, edit = owners[s.key], s.edit
+			parent = owners[s.key]
+			edit = s.edit
 		}
 	})
 	return parent, edit

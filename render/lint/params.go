@@ -51,7 +51,8 @@ func (l *Linter) reportUnusedParams(defined map[string][]source.Span, used map[s
 // paramUsage returns where an image defines params, and the names that its templates use, also through other params.
 // All fragments count, even those that apply to no cell.
 func (l *Linter) paramUsage(img *render.Image) (defined map[string][]source.Span, used map[string]bool) {
-	defined, used = map[string][]source.Span{}, map[string]bool{}
+	defined = map[string][]source.Span{}
+	used = map[string]bool{}
 	// The names that each param uses; "" is for everything else.
 	uses := map[string][]string{"": slices.Concat(
 		templateNames(l.w.DefaultOutputs()), templateNames(img.Node().Get("fileName")), templateNames(img.ImageName()),
@@ -118,7 +119,9 @@ func (l *Linter) unusedPartParams() {
 		params source.Span
 		file   *source.File
 	}
-	declared, used, scanned := map[source.Span]*yamltree.Node{}, map[source.Span]map[string]bool{}, map[use]bool{}
+	declared := map[source.Span]*yamltree.Node{}
+	used := map[source.Span]map[string]bool{}
+	scanned := map[use]bool{}
 	note := func(n *yamltree.Node) {
 		file := n.Span.File
 		for via := n.Via; via != nil; file, via = via.Site.File, via.Outer {
@@ -126,8 +129,10 @@ func (l *Linter) unusedPartParams() {
 				continue
 			}
 			at := via.Params.Span
-			if scanned[use{at, file}] = true; declared[at] == nil {
-				declared[at], used[at] = via.Params, map[string]bool{}
+			scanned[use{at, file}] = true
+			if declared[at] == nil {
+				declared[at] = via.Params
+				used[at] = map[string]bool{}
 			}
 			for _, name := range via.Params.Keys() {
 				used[at][name] = used[at][name] || template.Index(file.Text, name) >= 0
@@ -161,7 +166,8 @@ func unusedParam(name string, spans []source.Span, similar string) diag.Diagnost
 	d := warning(render.CodeUnusedParam, "the param `"+name+"` is not used by any config or setting",
 		"use it as `${"+name+"}`, or remove it", labels...)
 	if similar != "" && diag.Fold(similar) == diag.Fold(name) {
-		d.Severity, d.Help = diag.Error, "did you mean `"+similar+"`?"
+		d.Severity = diag.Error
+		d.Help = "did you mean `" + similar + "`?"
 	} else {
 		d.Notes = didYouMeanNotes(similar)
 	}

@@ -16,7 +16,8 @@ import (
 // warnUnusedPolicies warns of the policies under `merge:` that apply to no value of any image that has them.
 func (l *Linter) warnUnusedPolicies() {
 	idle := map[source.Span]diag.Diagnostic{}
-	applies, hasGuess := map[source.Span]bool{}, map[source.Span]bool{}
+	applies := map[source.Span]bool{}
+	hasGuess := map[source.Span]bool{}
 	for _, img := range l.plan.Images() {
 		for _, p := range img.Policies() {
 			if applies[p.Span] = applies[p.Span] || l.outlineOf(img).matchesPolicy(p); applies[p.Span] {
@@ -78,13 +79,15 @@ func (l *Linter) idlePolicyWarning(o *outline, p directives.Policy) (_ diag.Diag
 		kind = "scalar"
 	}
 	var fitting []string
-	meant, pattern := "", policyPattern(p).General()
+	meant := ""
+	pattern := policyPattern(p).General()
 	for i := 0; meant == "" && i < len(o.paths) && l.spendBudget(len(o.paths[i])); i++ {
 		other := o.paths[i]
 		if other[0] != pattern[0] || slices.Equal(other, pattern) || !o.hasKindFor(other, p) {
 			continue
 		}
-		if fitting = append(fitting, other[1:].String()); isNearPath(pattern, other, isSimilar) {
+		fitting = append(fitting, other[1:].String())
+		if isNearPath(pattern, other, isSimilar) {
 			meant = other[1:].String()
 		}
 	}

@@ -24,7 +24,8 @@ func (l *Linter) recordTargets(p directives.Place, all []*facts) {
 		q := effectKey{render.CodeNoTarget, f.node.Span}
 		f.hasTarget = i > 0 || f.displaces && i < lastDefault
 		if directives.IsUnset(f.node) {
-			q.code, f.hasTarget = render.CodeIdleUnset, i > 0 && !directives.IsUnset(all[i-1].node) || i < lastDefault
+			q.code = render.CodeIdleUnset
+			f.hasTarget = i > 0 && !directives.IsUnset(all[i-1].node) || i < lastDefault
 		}
 		if f.hasTarget {
 			l.effectOf(q).effective = true
@@ -37,8 +38,10 @@ func (l *Linter) recordTargets(p directives.Place, all []*facts) {
 
 // recordForce records whether n, if it is a `$force`, has another value to override, in an earlier or a later layer.
 func (l *Linter) recordForce(n *yamltree.Node, hasTarget bool) {
-	if q := (effectKey{render.CodeNoTarget, n.Span}); n.Get(directives.KeyForce) != nil {
-		l.effectOf(q).lackedTarget, l.effectOf(q).effective = true, l.effectOf(q).effective || hasTarget
+	q := effectKey{render.CodeNoTarget, n.Span}
+	if n.Get(directives.KeyForce) != nil {
+		l.effectOf(q).lackedTarget = true
+		l.effectOf(q).effective = l.effectOf(q).effective || hasTarget
 	}
 }
 

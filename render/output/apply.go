@@ -56,7 +56,8 @@ func (c *Changes) Apply(ctx context.Context, progress func(done, total int)) err
 			return err
 		}
 	}
-	c.progress, c.predecessors = progress, c.findPredecessors()
+	c.predecessors = c.findPredecessors()
+	c.progress = progress
 	c.removeStale(ctx, neededDirs)
 	c.writeFiles(ctx)
 	if c.err != nil {
@@ -75,7 +76,8 @@ func (c *Changes) removeTemps(dirs map[string]bool) {
 	for _, name := range c.alreadyGone {
 		addParentDirs(dirs, name)
 	}
-	dirs[layout.RecordDir], dirs[backupDir] = true, true
+	dirs[layout.RecordDir] = true
+	dirs[backupDir] = true
 	for dir := range dirs {
 		if dir == "." || c.prev.Pending || strings.HasPrefix(dir, bundle.Reserved) && c.committed {
 			for _, name := range tempFilesIn(c.root, dir) {

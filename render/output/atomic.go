@@ -30,7 +30,8 @@ func writeAtomically(dir *os.File, name string, sync bool, fill func(*rawFile) e
 // fails if name exists. A failure leaves no temporary file. dir is an open directory, so that nobody can swap it for a
 // symbolic link.
 func createAndRename(dir *os.File, name string, exclusive bool, create func(temp string) error) error {
-	dirFD, temp := int(dir.Fd()), tempPrefix+rand.Text()
+	dirFD := int(dir.Fd())
+	temp := tempPrefix + rand.Text()
 	err := create(temp)
 	if err != nil {
 		return err
@@ -49,7 +50,8 @@ func createAndRename(dir *os.File, name string, exclusive bool, create func(temp
 // createFile creates the file name in dir, which must not exist yet, and calls fill to write it. If sync is set, it
 // flushes the file to the disk. After a failure the file is deleted.
 func createFile(dir *os.File, name string, perm fs.FileMode, sync bool, fill func(*rawFile) error) error {
-	fd, err := -1, error(unix.EINTR)
+	fd := -1
+	err := error(unix.EINTR)
 	for errors.Is(err, unix.EINTR) { // network file systems may return EINTR
 		fd, err = unix.Openat(int(dir.Fd()), name, unix.O_WRONLY|unix.O_CREAT|unix.O_EXCL|unix.O_CLOEXEC, uint32(perm))
 	}

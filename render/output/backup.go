@@ -20,7 +20,9 @@ const backupDir = bundle.Reserved + "edited"
 // markEdited gives the exported config ch the status Edited and requests a backup. It warns that the edit is
 // overwritten, unless k has an objection of its own.
 func (c *comparison) markEdited(ch *Change, k *Case) {
-	if ch.Status, ch.backUp = Edited, true; k.Objection != nil {
+	ch.Status = Edited
+	ch.backUp = true
+	if k.Objection != nil {
 		return
 	}
 	what := "was edited"
@@ -41,7 +43,8 @@ func (c *comparison) markEdited(ch *Change, k *Case) {
 // CopyPath returns the path below dir for a backup of the file name with content. It ends in a hash of content, so that
 // no backup overwrites a different one, and none is mistaken for a config.
 func CopyPath(dir, name string, content []byte) string {
-	name, hash := filepath.Base(name), "."+bundle.Sum(content)[:12]
+	name = filepath.Base(name)
+	hash := "." + bundle.Sum(content)[:12]
 	return filepath.Join(dir, backupDir, strings.ToValidUTF8(name[:min(len(name), maxName-len(hash))], "")+hash)
 }
 

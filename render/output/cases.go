@@ -68,7 +68,9 @@ func (c *comparison) findCases(files []*Change, there []*existingFile) (cases []
 func (c *Changes) caseOf(ch *Change, sum string) *Case {
 	k := &Case{Drift: Drift{Path: ch.Path, Slug: ch.config.Output.Slug, Config: ch.config}, Image: ch.Image}
 	if entry := ch.recorded; entry != nil {
-		k.Listed, k.Recorded, k.Printed = true, entry.data, entry.sum == sum
+		k.Listed = true
+		k.Recorded = entry.data
+		k.Printed = entry.sum == sum
 		if *entry == (recordedSums{}) {
 			k.Recorded = ch.config.DataSum()
 		}
@@ -88,7 +90,8 @@ func (ch *Change) evidence(text []byte, sum string, pending bool) Evidence {
 		same := entry.data == ch.config.DataSum()
 		return Evidence{SameData: same, Listed: true, SourcesDiffer: !same}
 	}
-	existing, wanted := parse(text), parse(ch.config.Content(nil))
+	existing := parse(text)
+	wanted := parse(ch.config.Content(nil))
 	e := Evidence{SameData: existing != nil && yamltree.Equal(existing, wanted), Listed: entry != nil}
 	if e.Listed && !e.SameData {
 		e.FileDiffers = !entry.hasSum(sum) && !entry.describes(text, existing)
@@ -117,7 +120,8 @@ func (c *comparison) findOrphans() (cases []*Case) {
 		k := &Case{Drift: Drift{Path: e.Path, Slug: e.Slug}, Image: e.Image, Recorded: e.Data}
 		k.Text, _ = c.root.ReadFile(e.Path)
 		sum := bundle.Sum(k.Text)
-		k.Evidence, k.Printed = Evidence{Listed: true, FileDiffers: !e.Knows(sum), SourcesDiffer: true}, e.SHA256 == sum
+		k.Evidence = Evidence{Listed: true, FileDiffers: !e.Knows(sum), SourcesDiffer: true}
+		k.Printed = e.SHA256 == sum
 		cases = append(cases, k)
 	}
 	for _, d := range c.unlistedConfigs(known) {

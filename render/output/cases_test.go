@@ -38,7 +38,8 @@ func TestInspect(t *testing.T) {
 		if k.Evidence != tt.want || string(k.Text) != tt.onDisk || k.State != 0 || k.Next != nil {
 			t.Errorf("%+v: got %+v", tt, k)
 		}
-		k.State, k.Next = output.SourcesChanged, []byte("a: decided\n")
+		k.State = output.SourcesChanged
+		k.Next = []byte("a: decided\n")
 		changes, faults, err := in.Changes(t.Context())
 		if err != nil || len(faults)+len(changes.Objections()) > 0 {
 			t.Fatalf("%+v: %v, %v, %v", tt, err, faults, changes.Objections())

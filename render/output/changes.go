@@ -75,7 +75,8 @@ func (ch *Change) entry() bundle.Entry {
 	switch {
 	case ch.config != nil:
 		e := ch.config.Entry()
-		if e.Old = ch.acceptedSum; ch.customText() != nil {
+		e.Old = ch.acceptedSum
+		if ch.customText() != nil {
 			e.Old = bundle.Sum(ch.customText())
 		}
 		return e

@@ -137,7 +137,8 @@ func (c *comparison) openDir() error {
 		return err
 	}
 	_, lockErr := root.Lstat(lockName)
-	c.root, c.leftovers = root, lockErr == nil || len(tempFilesIn(root, ".")) > 0
+	c.root = root
+	c.leftovers = lockErr == nil || len(tempFilesIn(root, ".")) > 0
 	return nil
 }
 

@@ -70,17 +70,20 @@ func depfileFault(name, message, help string) *diag.Diagnostic {
 // inputs whose names make or ninja cannot parse. For each of these the rule names a symbolic link to it, which both
 // programs follow.
 func Depfile(name, stamp string, inputs []string) (linked []string, err error) {
-	rule, empty := []byte(escapeMake(stamp)+":"), []byte("\n")
+	rule := []byte(escapeMake(stamp) + ":")
+	empty := []byte("\n")
 	dir := filepath.Join(filepath.Dir(stamp), bundle.Reserved+"links-"+filepath.Base(stamp))
 	links := map[string]string{}
 	for _, in := range inputs {
 		if !isMakeSafe(in) {
 			link := bundle.Sum([]byte(in))[:linkNameLen]
-			linked, links[link] = append(linked, in), in
+			linked = append(linked, in)
+			links[link] = in
 			in = filepath.Join(dir, link)
 		}
 		in = escapeMake(in)
-		rule, empty = append(rule, " \\\n "+in...), append(empty, in+":\n"...)
+		rule = append(rule, " \\\n "+in...)
+		empty = append(empty, in+":\n"...)
 	}
 	if err := writeLinks(dir, links); err != nil {
 		return linked, writeFault(dir, ".", err)

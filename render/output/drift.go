@@ -84,9 +84,11 @@ func (c *Changes) unlistedConfigs(files []*Change) []Drift {
 		return nil
 	}
 	defer root.Close()
-	known, models := map[string]bool{}, map[string]*bundle.Config{} // a config of each directory
+	known := map[string]bool{}
+	models := map[string]*bundle.Config{} // a config of each directory
 	for _, ch := range files {
-		if known[ch.Path] = true; ch.config != nil {
+		known[ch.Path] = true
+		if ch.config != nil {
 			models[path.Dir(ch.Path)] = ch.config
 		}
 	}

@@ -57,7 +57,8 @@ func full(dir string, files ...bundle.Config) output.Want {
 
 // withAssets adds assets that lie below a source directory.
 func withAssets(w output.Want, from string, assets ...*bundle.Asset) output.Want {
-	w.FS, w.Assets = os.DirFS(from), assets
+	w.FS = os.DirFS(from)
+	w.Assets = assets
 	return w
 }
 
@@ -75,7 +76,8 @@ func apply(t *testing.T, w output.Want) (done, messages []string) {
 			faults = append(faults, *d)
 		}
 	}
-	done, messages = []string{}, []string{}
+	done = []string{}
+	messages = []string{}
 	for _, ch := range changes.Files {
 		if ch.Done {
 			done = append(done, ch.Status.String()+" "+ch.Path)

@@ -45,7 +45,8 @@ const maxName = 255
 // inspect returns what exists at the path of each of files, in parallel. As a fast path, when no file can be stale, the
 // element is nil for a config that the manifest lists and that is up to date.
 func (c *comparison) inspect(ctx context.Context, files []*Change) ([]*existingFile, error) {
-	existing, nothing := make([]*existingFile, len(files)), &existingFile{}
+	existing := make([]*existingFile, len(files))
+	nothing := &existingFile{}
 	readers := make([]configReader, runtime.GOMAXPROCS(0))
 	mayPrune := len(c.prev.Files) > 0 // a stale path may be another name of a wanted file
 	err := work.Each(ctx, "comparing", len(files), len(readers), func(worker, i int) {

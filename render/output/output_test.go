@@ -202,7 +202,8 @@ func TestApplyInterrupted(t *testing.T) {
 		for i := range 40 {
 			name := fmt.Sprintf("d%d/%02d", i%5, i)
 			files[name] = fmt.Sprintf("v: %d\n", i)
-			configs, olds = append(configs, file(name, files[name])), append(olds, file(name, "old: 1\n"))
+			configs = append(configs, file(name, files[name]))
+			olds = append(olds, file(name, "old: 1\n"))
 		}
 		if _, messages := apply(t, full(dir, olds...)); len(messages) > 0 {
 			t.Fatal(messages)
@@ -365,7 +366,8 @@ func TestNewDirectory(t *testing.T) {
 	gone := t.TempDir()
 	changes, _ = output.Compare(full(gone, files...))
 	err = changes.Apply(t.Context(), func(done, total int) {
-		if temps, _ := filepath.Glob(filepath.Join(gone, ".tailor-tmp-*")); done == total {
+		temps, _ := filepath.Glob(filepath.Join(gone, ".tailor-tmp-*"))
+		if done == total {
 			_ = os.RemoveAll(temps[0])
 		}
 	})

@@ -68,7 +68,8 @@ func TestEdited(t *testing.T) {
 func TestPrune(t *testing.T) {
 	t.Parallel()
 	dir, from := t.TempDir(), t.TempDir()
-	x, y := asset(t, from, "a/files/x", "x", 0o644), asset(t, from, "b/files/y", "y", 0o644)
+	x := asset(t, from, "a/files/x", "x", 0o644)
+	y := asset(t, from, "b/files/y", "y", 0o644)
 	must(t, withAssets(full(dir, file("a/one.yaml", "one: 1\n", x), file("b/two.yaml", "two: 2\n", y), file("b/c/three.yaml", "{}\n"),
 		file("b/d/four.yaml", "{}\n"), file("b/five.yaml", "five: 5\n")), from, x, y),
 		"missing a/one.yaml", "missing b/two.yaml", "missing b/c/three.yaml", "missing b/d/four.yaml", "missing b/five.yaml",
@@ -113,7 +114,8 @@ func TestPrune(t *testing.T) {
 func TestSpared(t *testing.T) {
 	t.Parallel()
 	dir, from := t.TempDir(), t.TempDir()
-	x, y := asset(t, from, "files/x", "x", 0o644), asset(t, from, "files/y", "y", 0o644)
+	x := asset(t, from, "files/x", "x", 0o644)
+	y := asset(t, from, "files/y", "y", 0o644)
 	must(t, withAssets(full(dir, file("one.yaml", "one: 1\n", x), file("two.yaml", "two: 2\n", y)), from, x, y),
 		"missing one.yaml", "missing two.yaml", "missing files/x", "missing files/y")
 	w := full(dir)

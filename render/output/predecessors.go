@@ -43,7 +43,8 @@ func (p predecessors) forConfig(ch *Change) (found fs.FileInfo) {
 // slugVariants returns slug, and slug without each of its words but the first, which is the image: "a_b_c" gives
 // "a_b_c", "a_c" and "a_b".
 func slugVariants(slug string) []string {
-	all, words := []string{slug}, strings.Split(slug, "_")
+	all := []string{slug}
+	words := strings.Split(slug, "_")
 	for i := 1; i < len(words); i++ {
 		all = append(all, strings.Join(slices.Concat(words[:i], words[i+1:]), "_"))
 	}

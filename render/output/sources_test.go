@@ -31,7 +31,8 @@ func TestSourcesStay(t *testing.T) {
 	t.Parallel()
 	dir, from := t.TempDir(), t.TempDir()
 	x := asset(t, from, "files/x", "x", 0o600)
-	source, copied := filepath.Join(from, "files", "x"), filepath.Join(dir, "files", "x")
+	source := filepath.Join(from, "files", "x")
+	copied := filepath.Join(dir, "files", "x")
 	w := withAssets(full(dir, file("one.yaml", "one: 1\n", x)), from, x)
 	must(t, w, "missing one.yaml", "missing files/x")
 
@@ -58,7 +59,8 @@ func TestSourcesStay(t *testing.T) {
 
 	// A source where another file is to be written.
 	w = full(dir, file("files/x", "other: 1\n"))
-	w.Sources, w.Force = infos(t, copied), true
+	w.Sources = infos(t, copied)
+	w.Force = true
 	_, messages := apply(t, w)
 	want := []string{"T0703 cannot write `OUT/files/x`: it is a source file of the workspace"}
 	if diff := cmp.Diff(want, messages); diff != "" {

@@ -13,7 +13,8 @@ import (
 func (c *comparison) applyOrphanVerdicts() {
 	mismatched := map[string]*Case{}
 	for _, k := range c.orphans {
-		if mismatched[k.Path] = k; k.Copy {
+		mismatched[k.Path] = k
+		if k.Copy {
 			c.toBackUp = append(c.toBackUp, k.Path)
 		}
 	}
@@ -41,12 +42,15 @@ func (c *comparison) applyOrphanVerdicts() {
 func (c *comparison) applyVerdict(ch *Change, k *Case) {
 	if k.Next == nil {
 		if k.State == InSync && (c.want.Accept || !c.manifestOnly) {
-			ch.acceptedSum, c.prevMatches = ch.oldSum, false
+			ch.acceptedSum = ch.oldSum
+			c.prevMatches = false
 		}
-		ch.oldSum, ch.oldInfo = "", nil
+		ch.oldSum = ""
+		ch.oldInfo = nil
 		return
 	}
-	switch ch.backUp = k.Copy; {
+	ch.backUp = k.Copy
+	switch {
 	case !c.prevDamaged && (k.State == Unrecorded || ch.recorded == nil && c.manifestOnly):
 		ch.Status = Foreign
 	case k.State == InSync || k.State == SourcesChanged:

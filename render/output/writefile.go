@@ -38,7 +38,8 @@ func (d *workerDir) enter(root *os.Root, name string) error {
 	}
 	_ = d.Close()
 	file, err := root.OpenFile(name, os.O_RDONLY|unix.O_DIRECTORY, 0)
-	d.File, d.path = file, name
+	d.File = file
+	d.path = name
 	return err
 }
 
@@ -48,7 +49,8 @@ func (c *Changes) writeWanted(ch *Change, dir *workerDir) error {
 	if ch.kind() == bundle.KindDirectory {
 		return c.root.Chmod(c.stagingPath(ch.Path), copyMode(ch.asset.Mode))
 	}
-	parent, name := path.Dir(ch.Path), path.Base(ch.Path)
+	parent := path.Dir(ch.Path)
+	name := path.Base(ch.Path)
 	if err := dir.enter(c.root, c.stagingPath(parent)); err != nil {
 		return err
 	}

@@ -59,13 +59,16 @@ func changedPaths(out []string, at label, old, now *yamltree.Node) []string {
 
 // Compare adds how the cells of the page differ from what they were.
 func (d *Data) Compare(r *diff.Result, renderings []render.Rendering) error {
-	d.From, d.Changes = r.From, []Changed{}
+	d.From = r.From
+	d.Changes = []Changed{}
 	cells := *r // those that were added, removed or renamed
 	cells.Changes = nil
 	if err := d.addChange(&cells, Changed{}); err != nil {
 		return err
 	}
-	configs, changed, labels := map[string]*yamltree.Node{}, d.changed(), labeler{}
+	configs := map[string]*yamltree.Node{}
+	changed := d.changed()
+	labels := labeler{}
 	for _, r := range renderings {
 		configs[r.Output.Slug] = r.Config
 	}

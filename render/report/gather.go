@@ -137,7 +137,8 @@ func (g *gatherer) part(r render.Rendering, tree *yamltree.Node, steps yamltree.
 	if !first {
 		lines = lines[1:]
 	}
-	part, labels := make([]int, len(lines)), labeler{}
+	part := make([]int, len(lines))
+	labels := labeler{}
 	for i, l := range lines {
 		line := Line{Path: labels.of(tree, l.Steps).path, Text: l.Text, File: -1, Story: -1}
 		if !l.Span.IsZero() {
@@ -179,7 +180,8 @@ func (g *gatherer) documents(plan *render.Plan, img *render.Image, renderings []
 	byPath := map[string]*Document{}
 	add := func(path, reason string) {
 		d := &Document{Path: path, Reason: reason, File: -1, Lines: slices.Repeat([]int{-1}, len(renderings))}
-		all, byPath[path] = append(all, d), d
+		all = append(all, d)
+		byPath[path] = d
 	}
 	add(path.Base(img.Path), "base")
 	for _, f := range img.Fragments {
@@ -190,7 +192,8 @@ func (g *gatherer) documents(plan *render.Plan, img *render.Image, renderings []
 		count(r.Config, lines)
 		for _, l := range r.Cell.Layers {
 			d := byPath[l.Path]
-			d.File, d.Lines[i] = g.file(l.File()), lines[l.File()]
+			d.File = g.file(l.File())
+			d.Lines[i] = lines[l.File()]
 		}
 	}
 	idle := map[int]bool{}

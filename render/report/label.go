@@ -26,7 +26,8 @@ func (l label) key(name string) label {
 
 func (l label) below(id string) label {
 	if _, err := strconv.Atoi(id); err != nil {
-		l.name, l.item = len(l.path), true
+		l.name = len(l.path)
+		l.item = true
 	}
 	l.path += "[" + id + "]"
 	return l
@@ -40,13 +41,15 @@ func (names labeler) of(n *yamltree.Node, steps yamltree.Path) label {
 	var l label
 	for _, s := range steps {
 		if s.Index < 0 {
-			l, n = l.key(s.Key), n.Get(s.Key)
+			l = l.key(s.Key)
+			n = n.Get(s.Key)
 			continue
 		}
 		if names[n] == nil {
 			names[n] = itemNames(n)
 		}
-		l, n = l.below(names[n][s.Index]), n.Items[s.Index]
+		l = l.below(names[n][s.Index])
+		n = n.Items[s.Index]
 	}
 	return l
 }

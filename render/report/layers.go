@@ -35,7 +35,8 @@ type layerIndex struct {
 // at returns the contributors to a path. Inside a list they are those of the list.
 func (x *layerIndex) at(cell *render.Cell, steps yamltree.Path) *contributors {
 	if x.cell != cell {
-		x.cell, x.root = cell, &contributors{}
+		x.cell = cell
+		x.root = &contributors{}
 		for _, l := range cell.Layers {
 			if n := l.Config(); n != nil {
 				x.root.layers = append(x.root.layers, contribution{number(x.layers, n), n})
@@ -49,7 +50,8 @@ func (x *layerIndex) at(cell *render.Cell, steps yamltree.Path) *contributors {
 	if c.id == 0 && len(c.layers) > 0 {
 		var key []byte
 		for _, l := range c.layers {
-			key, c.edit = binary.AppendUvarint(key, l.layer), c.edit || l.node.Has(yamltree.HasDirective)
+			key = binary.AppendUvarint(key, l.layer)
+			c.edit = c.edit || l.node.Has(yamltree.HasDirective)
 		}
 		c.id = number(x.ids, string(key))
 	}
@@ -76,7 +78,8 @@ func (c *contributors) key(name string) *contributors {
 
 // split sorts the layers by the keys that they have. A directive counts for all keys.
 func (c *contributors) split() {
-	c.below, c.others = map[string]*contributors{}, &contributors{}
+	c.below = map[string]*contributors{}
+	c.others = &contributors{}
 	var plain []contribution
 	for _, l := range c.layers {
 		if directives.IsDirective(l.node) || directives.IsUnset(l.node) || l.node.Get(directives.KeyUse) != nil {

@@ -82,7 +82,8 @@ func (p *place) child(name string, below func(label, string) label) *place {
 // itemsOf returns the place of each item of a list.
 func (p *place) itemsOf(list *yamltree.Node) []*place {
 	if list != p.list {
-		p.list, p.items = list, p.items[:0]
+		p.list = list
+		p.items = p.items[:0]
 		for _, name := range itemNames(list) {
 			p.items = append(p.items, p.child(name, label.below))
 		}
@@ -101,12 +102,15 @@ func (p *place) rows(rows []*Row, around, all int) []*Row {
 		return &filler{Row: rows[len(rows)-1], known: map[Value]int{}}
 	}
 	if p.differs || p.first.Kind == yamltree.Scalar && p.cells < around {
-		p.value, p.below = newRow(p.label, false), nil
+		p.value = newRow(p.label, false)
+		p.below = nil
 	}
 	p.below = slices.DeleteFunc(p.below, func(below *place) bool {
-		before, cells := len(rows), around
+		before := len(rows)
+		cells := around
 		if p.first.Kind == yamltree.List && below.cells < around {
-			below.there, cells = newRow(below.label, true), below.cells
+			below.there = newRow(below.label, true)
+			cells = below.cells
 		}
 		rows = below.rows(rows, cells, all)
 		return len(rows) == before
@@ -147,7 +151,8 @@ func (c column) fillItems(p *place, steps yamltree.Path, list *yamltree.Node) {
 			item.there.set(c.cell, Value{Story: removals.of(item.first)})
 			continue
 		}
-		at, n := steps.Item(item.position), list.Items[item.position]
+		at := steps.Item(item.position)
+		n := list.Items[item.position]
 		if item.there != nil {
 			item.there.set(c.cell, Value{"✓", c.story(c.rendering, at, n)}) // what is in it has rows of its own
 		}

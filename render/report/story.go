@@ -24,13 +24,15 @@ type storyKey struct {
 func (g *gatherer) story(r render.Rendering, steps yamltree.Path, value *yamltree.Node) int {
 	key := storyKey{value: value}
 	if value == nil || value.Kind != yamltree.Scalar || steps[len(steps)-1].Index < 0 { // else it is from one layer
-		key.path, key.layers = steps.String(), g.layers.at(r.Cell, steps).id
+		key.path = steps.String()
+		key.layers = g.layers.at(r.Cell, steps).id
 	}
 	if value == nil && key.layers == 0 {
 		return -1
 	}
 	if isFilled(value) {
-		key.value, key.names = nil, fmt.Sprint(value.Span.Start, namesOf(r.Names().Uses(value), true))
+		key.value = nil
+		key.names = fmt.Sprint(value.Span.Start, namesOf(r.Names().Uses(value), true))
 	}
 	if at, ok := g.stories[key]; ok {
 		return at
@@ -71,13 +73,16 @@ func (g *gatherer) removals(r render.Rendering, list yamltree.Path) removals {
 	if !slices.ContainsFunc(r.Cell.History("config", list), func(e directives.Event) bool { return len(e.Gone) > 0 }) {
 		return out
 	}
-	s, byReason := g.explain.Story(r, list), map[string][]int{}
+	s := g.explain.Story(r, list)
+	byReason := map[string][]int{}
 	for i, e := range s.Events {
 		byReason[e.Reason] = append(byReason[e.Reason], i)
 	}
 	for i, gone := range slices.Backward(s.Gone) {
 		only := *s
-		only.Events, only.Items, only.Gone = nil, nil, s.Gone[i:i+1]
+		only.Events = nil
+		only.Items = nil
+		only.Gone = s.Gone[i : i+1]
 		for _, k := range byReason[gone.ByReason] {
 			only.Events = append(only.Events, s.Events[k])
 		}

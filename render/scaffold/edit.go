@@ -43,10 +43,12 @@ func Axis(doc render.Document, axis string, values []string) *Edit {
 		if _, below, _ := strings.Cut(doc.File.Text[doc.Node.Get("name").Span.End:], "\n"); strings.HasPrefix(below, "\n") {
 			e.apart = e.now
 		}
-		e.node, e.byHand = doc.Node, "`matrix: {"+entry+"}` below `name`"
+		e.node = doc.Node
+		e.byHand = "`matrix: {" + entry + "}` below `name`"
 		e.now = yamledit.WithEntry(doc.Node, doc.Node.Index("name")+1, yamledit.Entry("matrix", e.now))
 	case known != nil:
-		e.node, e.byHand = known, "`"+strings.Join(words, ", ")+"` into the list of `"+axis+"`"
+		e.node = known
+		e.byHand = "`" + strings.Join(words, ", ") + "` into the list of `" + axis + "`"
 		e.now = axes.WithValues(known, values...)
 	case len(e.node.Entries) > 0:
 		if last := e.node.Entries[len(e.node.Entries)-1]; strings.HasPrefix(last.Value.Span.Text(), "-") {

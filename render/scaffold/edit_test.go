@@ -97,9 +97,11 @@ func texts(marked string) (before, after string) {
 			a = append(a, rest)
 		case strings.HasPrefix(line, "~"):
 			now, was, _ := strings.Cut(rest, " <- ")
-			a, b = append(a, now), append(b, was)
+			a = append(a, now)
+			b = append(b, was)
 		default:
-			a, b = append(a, line), append(b, line)
+			a = append(a, line)
+			b = append(b, line)
 		}
 	}
 	return strings.Join(b, "\n"), strings.Join(a, "\n")

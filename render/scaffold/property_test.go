@@ -123,7 +123,8 @@ func edited(t *rapid.T, dir, text string) *render.Workspace {
 
 // isAddition reports whether after is before with something put in one place; a `~` may have given way, and commas do not count.
 func isAddition(before, after string) bool {
-	before, after = strings.ReplaceAll(before, ",", ""), strings.ReplaceAll(after, ",", "")
+	before = strings.ReplaceAll(before, ",", "")
+	after = strings.ReplaceAll(after, ",", "")
 	same := 0
 	for same < len(before) && before[same] == after[same] {
 		same++

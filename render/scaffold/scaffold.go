@@ -58,10 +58,12 @@ func Workspace(template, name string) (files, schemas []File, next [][]string) {
 		{"tailor build", "build the image into artifacts/, with Docker"},
 		{"tailor add axis edition home pro", "turn it into two configs, one for each edition"},
 	}
-	files, kinds := []File{file("tailor.yaml", "tailor.yaml", name)}, schema.Names
+	files = []File{file("tailor.yaml", "tailor.yaml", name)}
+	kinds := schema.Names
 	switch template {
 	case "simple":
-		files, kinds = []File{file("image.yaml", "image.yaml", name)}, []string{"image", "fragment"}
+		files = []File{file("image.yaml", "image.yaml", name)}
+		kinds = []string{"image", "fragment"}
 		files[0].words = append(files[0].words, "\nchecks:\n", "\nchecks:\n"+allKeys)
 	case "base":
 		files = append(files, file("image.yaml", path.Join(name, "image.yaml"), name))
@@ -83,7 +85,8 @@ func Workspace(template, name string) (files, schemas []File, next [][]string) {
 
 // forEditors returns the files that `tailor schema --write` writes in a new workspace.
 func forEditors(schemas ...string) []File {
-	files, keys := make([]File, len(schemas)), [][]*configschema.Schema{{configschema.Builtin(true)}}
+	files := make([]File, len(schemas))
+	keys := [][]*configschema.Schema{{configschema.Builtin(true)}}
 	for i, name := range schemas {
 		files[i] = Text(schema.Path(name), string(configschema.ForEditor(schema.Text(name), keys)))
 	}

@@ -18,7 +18,8 @@ func BenchmarkCurrent(b *testing.B) {
 	const image = "name: hub\nbase: { path: base.vhdx }\n" +
 		"matrix: { a: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9], b: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9] }\n"
 	const plain = `config: { os: { hostname: "hub-${a}-${b}" } }`
-	tailor, old := program(b), released(b, lastByTimes)
+	tailor := program(b)
+	old := released(b, lastByTimes)
 	b.Setenv("TAILOR_IC_ARCH", "amd64")
 	for _, tt := range []struct {
 		name, rest string

@@ -71,7 +71,8 @@ func repeat(files map[string]string, n int, version string) map[string]string {
 	out := map[string]string{}
 	nth := func(text string, i int) string { return strings.ReplaceAll(text, "#", strconv.Itoa(i)) }
 	for name, text := range files {
-		name, text = version+"/"+name, strings.ReplaceAll(text, "VERSION", version)
+		name = version + "/" + name
+		text = strings.ReplaceAll(text, "VERSION", version)
 		if strings.Contains(name, "#") {
 			for i := range n {
 				out[nth(name, i)] = nth(text, i)

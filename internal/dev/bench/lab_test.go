@@ -61,7 +61,8 @@ func newLab(b *testing.B, tailor string, files map[string]string) *lab {
 // addFloor builds the floor, renders into `kept`, and packs the result for the floor.
 func (l *lab) addFloor() {
 	l.b.Helper()
-	l.floor, l.archive = build(l.b, "tailor/internal/dev/bench/floor"), filepath.Join(l.dir, "archive")
+	l.floor = build(l.b, "tailor/internal/dev/bench/floor")
+	l.archive = filepath.Join(l.dir, "archive")
 	l.render("kept")
 	// The floor packs it itself, because the peak of a process counts what the one that started it had in use.
 	l.run(l.floor, "pack", filepath.Join(l.dir, "kept"), l.archive)

@@ -59,7 +59,8 @@ func Parse(page string) []Step {
 		}
 		fileName := name
 		name = ""
-		fence, title := openFence.FindStringSubmatch(line), caption.FindStringSubmatch(line)
+		fence := openFence.FindStringSubmatch(line)
+		title := caption.FindStringSubmatch(line)
 		switch {
 		case fence != nil:
 			closing := fence[1] + "\n"

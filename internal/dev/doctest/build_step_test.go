@@ -158,7 +158,8 @@ func TestBuildStepLoops(t *testing.T) {
 	build := pageBlocks(t, buildStep, "sh", 3)[2]
 	var steps []ciStep
 	parseYAML(t, pageBlocks(t, "docs/how-to/check-with-image-customizer.md", "yaml", 4)[2], &steps)
-	check, amd64 := steps[0].Run, b.slugs("-s arch=amd64")
+	check := steps[0].Run
+	amd64 := b.slugs("-s arch=amd64")
 	b.expect(build, 0, amd64)
 	b.images(b)
 	b.expect(check, 0, b.slugs())

@@ -42,7 +42,8 @@ func frozen(t *testing.T, name string) map[string]string {
 	files := map[string]string{}
 	for _, f := range txtar.Parse([]byte(readPage(t, "testdata/compat/"+name+".txtar"))).Files {
 		name, isBinary := strings.CutSuffix(f.Name, ".base64")
-		if files[name] = string(f.Data); isBinary {
+		files[name] = string(f.Data)
+		if isBinary {
 			data, err := base64.StdEncoding.DecodeString(files[name])
 			if err != nil {
 				t.Fatal(err)
@@ -58,7 +59,8 @@ func eachRelease(t *testing.T, test func(r release)) {
 	for _, name := range releases {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			d, files := docRun{t: t}, frozen(t, name)
+			d := docRun{t: t}
+			files := frozen(t, name)
 			for name, text := range files {
 				if !strings.HasPrefix(name, "exit ") {
 					d.file(name, text)
@@ -73,7 +75,8 @@ func eachRelease(t *testing.T, test func(r release)) {
 func (r release) run(code int, command string) string {
 	r.t.Helper()
 	cmd := exec.Command("sh", "-c", command)
-	cmd.Dir, cmd.Env = filepath.Join(r.dir, "workspace"), gitAlone(r.dir)
+	cmd.Dir = filepath.Join(r.dir, "workspace")
+	cmd.Env = gitAlone(r.dir)
 	out, _ := cmd.CombinedOutput()
 	if got := cmd.ProcessState.ExitCode(); got != code {
 		r.t.Fatalf("%s exits %d, want %d:\n%s", command, got, code, out)
@@ -264,7 +267,8 @@ func TestCompatCodes(t *testing.T) {
 		return out
 	}
 	var latest map[string]string
-	ever, now := map[string]string{}, titles(readPage(t, "docs/errors.md"))
+	ever := map[string]string{}
+	now := titles(readPage(t, "docs/errors.md"))
 	for _, name := range releases {
 		latest = titles(frozen(t, name)["codes"])
 		maps.Copy(ever, latest)

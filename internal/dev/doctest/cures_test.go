@@ -54,7 +54,8 @@ func curesFor(t *testing.T, name, help string) []cure {
 	// A single character in backquotes is a character that the help talks about.
 	isOffer := func(text string) bool { return len(text) > len("`-`") }
 	offers := strings.Contains(help, "\n") || slices.ContainsFunc(backquoted.FindAllString(help, -1), isOffer)
-	listed, excused := len(cures[name]) > 0, noCure[name] != ""
+	listed := len(cures[name]) > 0
+	excused := noCure[name] != ""
 	switch {
 	case excused && (listed || !offers):
 		t.Errorf("remove %s from noCure: it has a cure, or its help offers nothing: %s", name, help)

@@ -96,7 +96,8 @@ func (d *docRun) page(text string) string {
 			case docpage.Console:
 				printed := d.console(step.Text)
 				out.WriteString(text[done:step.Offset] + printed)
-				done, hasNewFile = step.Offset+len(step.Text), false
+				done = step.Offset + len(step.Text)
+				hasNewFile = false
 				if d.inspect != nil {
 					d.inspect(printed)
 				}

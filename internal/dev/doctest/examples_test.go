@@ -31,7 +31,8 @@ func TestExamplesAccepted(t *testing.T) {
 		}
 		t.Run(page, func(t *testing.T) {
 			t.Parallel()
-			d, validated := docRun{t: t}, 0
+			d := docRun{t: t}
+			validated := 0
 			d.inspect = func(printed string) {
 				if showsProblem.MatchString(printed) || !isWorkspace(d.dir) {
 					return
@@ -85,7 +86,8 @@ func TestTrees(t *testing.T) {
 				continue
 			}
 			hasTree = true
-			drawn, shown := docpage.TreeFiles(example[i].Text), docpage.Files(example)
+			drawn := docpage.TreeFiles(example[i].Text)
+			shown := docpage.Files(example)
 			for name := range shown {
 				if !slices.Contains(drawn, name) {
 					t.Errorf("%s: the tree lacks %s", page, name)

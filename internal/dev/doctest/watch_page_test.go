@@ -47,7 +47,8 @@ func TestWatchPage(t *testing.T) {
 	}
 	defer func() {
 		_ = program.Process.Signal(os.Interrupt) // it may have ended
-		if _ = program.Wait(); program.ProcessState.ExitCode() != 130 {
+		_ = program.Wait()
+		if program.ProcessState.ExitCode() != 130 {
 			t.Errorf("it exits %d", program.ProcessState.ExitCode())
 		}
 	}()

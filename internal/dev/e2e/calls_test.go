@@ -71,7 +71,8 @@ func TestImageCustomizerAcceptsCalls(t *testing.T) {
 
 	for _, call := range calls {
 		cmd := exec.CommandContext(t.Context(), filepath.Join(dir, "ic"), call.Args...)
-		cmd.Dir, cmd.Env = dir, []string{"HOME=" + dir, "USER=nobody"}
+		cmd.Dir = dir
+		cmd.Env = []string{"HOME=" + dir, "USER=nobody"}
 
 		if os.Geteuid() == 0 {
 			cmd.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: 65534, Gid: 65534}}
@@ -90,7 +91,8 @@ func flagsIn(text string) []string { return regexp.MustCompile(`--[a-z-]+`).Find
 func TestImageCustomizerHasFlags(t *testing.T) {
 	t.Parallel()
 
-	program, dir := imageCustomizer(t), t.TempDir()
+	program := imageCustomizer(t)
+	dir := t.TempDir()
 	put(t, dir, "tailor.yaml", 0o644, `images:
   inline:
     - { name: a, base: { oci: { uri: "registry.example/os:1" } },

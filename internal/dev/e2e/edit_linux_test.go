@@ -13,7 +13,9 @@ import (
 func TestKillEdits(t *testing.T) {
 	t.Parallel()
 	p := program(buildTailor(t))
-	empty, configs, exported := scratch(t), scratch(t), scratch(t)
+	empty := scratch(t)
+	configs := scratch(t)
+	exported := scratch(t)
 	for _, name := range []string{"home", "pro", "lab"} {
 		put(t, configs, "box/box-"+name+".yaml", 0o644, "os: { hostname: box, packages: { install: ["+name+"] } }\n")
 		put(t, exported, "box/by-edition/"+name+".yaml", 0o644, "config: { tools: ["+name+"] }\n")
@@ -56,7 +58,9 @@ func (p program) killEdit(t *testing.T, start string, args []string) {
 		maps.DeleteFunc(all, func(name, _ string) bool { return strings.HasPrefix(name, ".tailor-record") })
 		return all
 	}
-	old, next, want := p.rendered(t, start), p.rendered(t, done), files(done)
+	old := p.rendered(t, start)
+	next := p.rendered(t, done)
+	want := files(done)
 	if next == nil {
 		t.Fatal("the result does not render")
 	}

@@ -25,7 +25,8 @@ const examples = "../../../testdata/examples"
 func TestImageCustomizerAcceptsExamples(t *testing.T) {
 	t.Parallel()
 
-	ic, tailor := imageCustomizer(t), buildTailor(t)
+	ic := imageCustomizer(t)
+	tailor := buildTailor(t)
 
 	workspaces, err := os.ReadDir(examples)
 	if err != nil {
@@ -58,7 +59,8 @@ func TestImageCustomizerAcceptsExamples(t *testing.T) {
 func TestImageCustomizerAcceptsTemplates(t *testing.T) {
 	t.Parallel()
 
-	ic, tailor := imageCustomizer(t), buildTailor(t)
+	ic := imageCustomizer(t)
+	tailor := buildTailor(t)
 
 	for _, template := range scaffold.Names {
 		t.Run(template, func(t *testing.T) {
@@ -115,7 +117,8 @@ func TestImageCustomizerAcceptsTemplates(t *testing.T) {
 func TestImageCustomizerNeedsAssets(t *testing.T) {
 	t.Parallel()
 
-	ic, tailor := imageCustomizer(t), buildTailor(t)
+	ic := imageCustomizer(t)
+	tailor := buildTailor(t)
 	workspace := filepath.Join(examples, "appliance")
 	out := filepath.Join(t.TempDir(), "out")
 	run(t, tailor, "render", "--manifest", workspace, "-o", out, "--assets", "none")
@@ -132,7 +135,8 @@ func TestImageCustomizerNeedsAssets(t *testing.T) {
 func TestValidateWithImageCustomizer(t *testing.T) {
 	t.Parallel()
 
-	ic, tailor := imageCustomizer(t), buildTailor(t)
+	ic := imageCustomizer(t)
+	tailor := buildTailor(t)
 	workspace := filepath.Join(t.TempDir(), "appliance")
 
 	if err := os.CopyFS(workspace, os.DirFS(filepath.Join(examples, "appliance"))); err != nil {

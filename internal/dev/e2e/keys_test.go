@@ -27,8 +27,10 @@ type mutant struct {
 func TestKeysAgainstImageCustomizer(t *testing.T) {
 	t.Parallel()
 
-	program, tailor := imageCustomizer(t), buildTailor(t)
-	workspace, out := filepath.Join(examples, "appliance"), filepath.Join(t.TempDir(), "out")
+	program := imageCustomizer(t)
+	tailor := buildTailor(t)
+	workspace := filepath.Join(examples, "appliance")
+	out := filepath.Join(t.TempDir(), "out")
 	run(t, tailor, "render", "--strict", "--manifest", workspace, "-o", out)
 
 	names := configs(t, tailor, workspace)
@@ -43,7 +45,9 @@ func TestKeysAgainstImageCustomizer(t *testing.T) {
 func judge(t *testing.T, program string, mutants []mutant) {
 	t.Helper()
 
-	refused, byDefault, byStrict := map[string]int{}, map[string]int{}, map[string]int{}
+	refused := map[string]int{}
+	byDefault := map[string]int{}
+	byStrict := map[string]int{}
 
 	for _, m := range mutants {
 		name := m.beside + ".mutant.yaml"
@@ -52,7 +56,8 @@ func judge(t *testing.T, program string, mutants []mutant) {
 		}
 
 		_, refusal := validate(t, program, name)
-		likely, all := new(keycheck.Checker).Check(m.root), (&keycheck.Checker{Strict: true}).Check(m.root)
+		likely := new(keycheck.Checker).Check(m.root)
+		all := (&keycheck.Checker{Strict: true}).Check(m.root)
 
 		switch {
 		case refusal == nil && all != nil:
@@ -99,7 +104,8 @@ func mutantsOf(t *testing.T, names []string) (mutants []mutant) {
 		yamltree.Path{{Index: -1, Wild: yamltree.Deep}}.Each(root, func(at yamltree.Path, _ *yamltree.Node) {
 			mutate(root, slices.Clone(at), func(kind, change string, changed *yamltree.Node) {
 				if what := at.General().String() + change; !seen[kind+what] {
-					seen[kind+what], mutants = true, append(mutants, mutant{kind, what, name, changed})
+					seen[kind+what] = true
+					mutants = append(mutants, mutant{kind, what, name, changed})
 				}
 			})
 		})
@@ -110,7 +116,8 @@ func mutantsOf(t *testing.T, names []string) (mutants []mutant) {
 
 // mutate calls add with each mistake at one path of a config.
 func mutate(root *yamltree.Node, at yamltree.Path, add func(kind, change string, root *yamltree.Node)) {
-	n, last := root.At(at), len(at)-1
+	n := root.At(at)
+	last := len(at) - 1
 	if last < 0 {
 		return
 	}

@@ -15,16 +15,19 @@ import (
 // TestProgress holds two runs in a check until the one on a terminal shows its progress. The one in a pipe shows none.
 func TestProgress(t *testing.T) {
 	t.Parallel()
-	tailor, dir := buildTailor(t), t.TempDir()
+	tailor := buildTailor(t)
+	dir := t.TempDir()
 	put(t, dir, "image.yaml", 0o644, "name: gizmo\nconfig: { a: 1 }\n")
 	put(t, dir, "wait.sh", 0o644, "for i in $(seq 600); do test -e go && break; sleep 0.05; done\n")
 	command := func() *exec.Cmd {
 		cmd := exec.CommandContext(t.Context(), tailor, "validate", "--with", "sh "+filepath.Join(dir, "wait.sh")+" {}")
-		cmd.Dir, cmd.Env = dir, append(os.Environ(), "TERM=xterm")
+		cmd.Dir = dir
+		cmd.Env = append(os.Environ(), "TERM=xterm")
 		return cmd
 	}
 	var pipe strings.Builder
-	piped, shown := command(), command()
+	piped := command()
+	shown := command()
 	piped.Stderr = &pipe
 	if err := piped.Start(); err != nil {
 		t.Fatal(err)

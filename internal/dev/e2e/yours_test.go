@@ -32,8 +32,10 @@ func TestYours(t *testing.T) {
 	}
 	made, refused := 0, 0
 	for range rounds {
-		done, ended := make(chan []string), make(chan struct{})
-		names, wait := s.shuffled(wanted), s.moment()
+		done := make(chan []string)
+		ended := make(chan struct{})
+		names := s.shuffled(wanted)
+		wait := s.moment()
 		go func() {
 			time.Sleep(wait) // there is no event to wait for: any moment will do
 			done <- create(mine, s.out, names, ended)

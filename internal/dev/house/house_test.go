@@ -211,6 +211,13 @@ func TestNoState(t *testing.T) {
 func load(t *testing.T) (*token.FileSet, []file) {
 	t.Helper()
 
+	return loadFiles(t, func(name string) bool { return !strings.HasSuffix(name, "_test.go") })
+}
+
+// loadFiles parses the Go files whose names are wanted, outside of nested modules.
+func loadFiles(t *testing.T, isWanted func(name string) bool) (*token.FileSet, []file) {
+	t.Helper()
+
 	fset := token.NewFileSet()
 
 	var files []file
@@ -221,7 +228,7 @@ func load(t *testing.T) (*token.FileSet, []file) {
 			return err
 		case d.IsDir() && name != root && skipped(d.Name()):
 			return filepath.SkipDir
-		case d.IsDir() || !strings.HasSuffix(name, ".go") || strings.HasSuffix(name, "_test.go"):
+		case d.IsDir() || !strings.HasSuffix(name, ".go") || !isWanted(name):
 			return nil
 		}
 

@@ -44,7 +44,8 @@ func publicPackages(t *testing.T) []*types.Package {
 // TestPublicTypes holds that another module can name every type that exported functions, methods and fields have.
 func TestPublicTypes(t *testing.T) {
 	t.Parallel()
-	used, named := usedTypes{}, map[types.Type]bool{}
+	used := usedTypes{}
+	named := map[types.Type]bool{}
 	for _, pkg := range publicPackages(t) {
 		for _, name := range pkg.Scope().Names() {
 			obj := pkg.Scope().Lookup(name)

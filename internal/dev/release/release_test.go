@@ -287,7 +287,11 @@ func TestArchiveHasManual(t *testing.T) {
 	}
 	files := readConfig(t).Archives[0].Files
 	for _, name := range names {
-		if !slices.ContainsFunc(files, func(c content) bool { ok, _ := filepath.Match(c.Src, name); return ok }) {
+		matches := func(c content) bool {
+			ok, _ := filepath.Match(c.Src, name)
+			return ok
+		}
+		if !slices.ContainsFunc(files, matches) {
 			t.Errorf("the archive lacks %s", name)
 		}
 	}

@@ -53,7 +53,8 @@ func (b *builder) describedImage(c commands.Call) string {
 // checksumsOf returns the checksums of the image of c, which is up to date. It reads the image only if no earlier run
 // has.
 func (b *builder) checksumsOf(ctx context.Context, c commands.Call) (checksums, error) {
-	name, described := b.besideRecord(c, layout.SumsSuffix), b.describedImage(c)
+	name := b.besideRecord(c, layout.SumsSuffix)
+	described := b.describedImage(c)
 	var stored storedChecksums
 	if json.Unmarshal([]byte(readText(name)), &stored) == nil && stored.Image == described && described != "" {
 		return stored.Files, nil
@@ -115,7 +116,8 @@ func (b *builder) findChecksums(ctx context.Context) []checksums {
 	if !b.SHA256 && (b.Checksums == "" || b.DryRun) {
 		return nil
 	}
-	all, errs := make([]checksums, len(b.results)), make([]error, len(b.results))
+	all := make([]checksums, len(b.results))
+	errs := make([]error, len(b.results))
 	work.Begin(ctx, "computing checksums")
 	work.Parallel(len(b.results), runtime.GOMAXPROCS(0), func(_, i int) {
 		if b.results[i].isUpToDate() {
@@ -124,7 +126,8 @@ func (b *builder) findChecksums(ctx context.Context) []checksums {
 		}
 	})
 	for i, err := range errs {
-		if image := b.results[i].Output; err != nil {
+		if err != nil {
+			image := b.results[i].Output
 			b.report.Add(diag.New(output.CodeWrite, source.NewOutputPath(image).Whole(),
 				"cannot compute the checksum of `"+image+"`: "+diag.Cause(err), "run this command again once you can read it"))
 		}

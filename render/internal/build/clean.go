@@ -110,7 +110,8 @@ func (c *cleaner) deleteImage(ctx context.Context, image *recordedImage) {
 	} else {
 		c.unverified = append(c.unverified, path)
 	}
-	if previous := commands.PreviousImage(path); image.isPreviousOwn {
+	previous := commands.PreviousImage(path)
+	if image.isPreviousOwn {
 		c.delete(ctx, previous)
 	} else {
 		c.unverified = append(c.unverified, previous)
@@ -162,7 +163,8 @@ func (c *cleaner) deleteLogs(ctx context.Context, slug string) {
 // deleteBuildDirs deletes the build directory of slug and what its killed builds have left. It reports whether all
 // are gone.
 func (c *cleaner) deleteBuildDirs(ctx context.Context, slug string) bool {
-	dirs, areGone := filepath.Join(c.Images, layout.BuildDirs), true
+	dirs := filepath.Join(c.Images, layout.BuildDirs)
+	areGone := true
 	for _, name := range namesIn(dirs) {
 		if name == slug || name == slug+layout.TempSuffix || strings.HasPrefix(name, slug+".killed.") {
 			areGone = c.delete(ctx, filepath.Join(dirs, name)) && areGone
@@ -191,7 +193,8 @@ func (c *cleaner) deleteRecords(ctx context.Context, cell *recordedCell, name st
 
 // deleteSharedFiles deletes the downloaded base images and the caches, which belong to no single cell.
 func (c *cleaner) deleteSharedFiles(ctx context.Context) {
-	records, cache := filepath.Join(c.Images, layout.BuildRecords), filepath.Join(c.Images, layout.BaseCache)
+	records := filepath.Join(c.Images, layout.BuildRecords)
+	cache := filepath.Join(c.Images, layout.BaseCache)
 	// The images may be in a directory that has a .cache of the user.
 	lock := filepath.Join(records, layout.CacheLock)
 	if exists(lock) && c.delete(ctx, filepath.Join(cache, ic.CacheContent)) {

@@ -96,7 +96,9 @@ func (c recordedCell) latestNames() []string {
 	if c.hasOldRecord() {
 		return c.names
 	}
-	latest, latestTime, lastText := "", time.Time{}, readText(c.lastRecord)
+	latest := ""
+	latestTime := time.Time{}
+	lastText := readText(c.lastRecord)
 	for _, name := range c.builtNames() {
 		record := c.file(name, layout.RecordSuffix)
 		if readText(record) == lastText {
@@ -104,7 +106,8 @@ func (c recordedCell) latestNames() []string {
 			break
 		}
 		if info, err := os.Stat(record); err == nil && info.ModTime().After(latestTime) {
-			latest, latestTime = name, info.ModTime()
+			latest = name
+			latestTime = info.ModTime()
 		}
 	}
 	requested := strings.TrimSuffix(readText(filepath.Join(c.dir, layout.RequestRecord)), "\n")

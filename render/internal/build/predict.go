@@ -76,7 +76,8 @@ func (b *builder) askScript(ctx context.Context, c commands.Call, how commands.I
 // setPrediction sets the state of the call with index i from status, the answer of the script. An image is only current
 // if its parents stay as they are, because no two builds give the same bytes.
 func (b *builder) setPrediction(i int, status string) {
-	c, r := b.list.Calls[i], &b.results[i]
+	c := b.list.Calls[i]
+	r := &b.results[i]
 	isUsable := status == commands.StatusCurrent || status == commands.StatusRestore
 	switch parent := b.parentIn(c, Outdated); {
 	case isUsable && parent != "":

@@ -142,7 +142,8 @@ func (b *builder) checkWritable() bool {
 
 // writeError returns the diagnostic for err, a failure to write the file or directory name.
 func (b *builder) writeError(name string, err error) diag.Diagnostic {
-	cause, help := diag.Cause(err), diag.WriteHelp(err)
+	cause := diag.Cause(err)
+	help := diag.WriteHelp(err)
 	if errors.Is(err, fs.ErrPermission) && belongsToRoot(name) {
 		cause = "it belongs to root"
 		help = "run `sudo chown -R \"$(id -u)\" " + shell.Join(b.pathsToOwn(name)) + "`, and run tailor itself without sudo"

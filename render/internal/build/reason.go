@@ -52,7 +52,9 @@ func (b *builder) explain(c commands.Call, status string) string {
 		return status // make or ninja has built the image
 	}
 	now := commands.PartsOf(c)
-	switch files, parents := differingKeys(then.Files, now.Files), differingKeys(then.Parents, now.Parents); {
+	files := differingKeys(then.Files, now.Files)
+	parents := differingKeys(then.Parents, now.Parents)
+	switch {
 	case then.Config != now.Config:
 		return "the config changed"
 	case then.Base != now.Base:

@@ -49,7 +49,8 @@ func Parse(with render.Arg, report *diag.Report) subprocess.Command {
 
 // NoProgram reports a command that cannot be started.
 func NoProgram(at source.Span, cmd subprocess.Command, err error) diag.Diagnostic {
-	message, help := "cannot run `"+cmd[0]+"`: "+diag.Cause(err), "install it, or correct its path"
+	message := "cannot run `" + cmd[0] + "`: " + diag.Cause(err)
+	help := "install it, or correct its path"
 	switch {
 	case errors.Is(err, exec.ErrNotFound):
 		message = "cannot find the program `" + cmd[0] + "`"

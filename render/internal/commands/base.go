@@ -23,7 +23,8 @@ const baseHelp = "write `base:` with one of `path: FILE`, `ref: NAME`, `image: N
 func (c *callBuilder) addBaseFlags() {
 	n := cmp.Or(getNonNull(c.Base, "path"), getNonNull(c.Base, "ref"), getNonNull(c.Base, "oci"),
 		getNonNull(c.Base, "azureLinux"), getNonNull(c.Base, "image"), getNonNull(c.Base, "cell"))
-	base, file := c.Cell.ResolvedBase(), c.findExtraFlag(ic.FlagImageFile)
+	base := c.Cell.ResolvedBase()
+	file := c.findExtraFlag(ic.FlagImageFile)
 	switch {
 	case !c.op.Accepts(ic.FlagImageFile):
 		if n != nil {
@@ -70,10 +71,13 @@ func (c *callBuilder) checkIgnoredBaseKeys() {
 // That one is passed as a flag, which overrides the config.
 func (c *callBuilder) checkOverriddenInput(n *yamltree.Node) {
 	for _, config := range c.chain.configs {
-		file, uri := ic.FieldInputFile.In(config.root), getNonNull(ic.FieldInputOCI.In(config.root), "uri")
+		file := ic.FieldInputFile.In(config.root)
+		uri := getNonNull(ic.FieldInputOCI.In(config.root), "uri")
 		release := ic.FieldInputAzureLinux.In(config.root)
 		var named render.ResolvedBase
-		switch variant, version := getNonNull(release, "variant"), getNonNull(release, "version"); {
+		variant := getNonNull(release, "variant")
+		version := getNonNull(release, "version")
+		switch {
 		case file != nil && file.Value != "":
 			named.Path = relpath.Resolve(config.dir, file.Value)
 		case uri != nil:
@@ -136,7 +140,8 @@ func (c *callBuilder) addBaseFile(name string, n *yamltree.Node) {
 
 // setBase makes a file the base image. at is the value that names it.
 func (c *callBuilder) setBase(base input, at diag.Label) {
-	c.call.base, c.baseAt = base, at
+	c.call.base = base
+	c.baseAt = at
 	c.need(need{input: base, what: "the base image", at: at, isRequired: true})
 }
 
@@ -164,14 +169,16 @@ func (c *callBuilder) addParentBase() {
 // addImageCache adds the cache directory for a base image from a registry. names are the values that identify the base
 // image, and may be nil; their hash becomes the downloadID.
 func (c *callBuilder) addImageCache(names ...*yamltree.Node) {
-	c.call.cache, c.call.pullsHostArch = argPath(c.options.Images, layout.BaseCache), true
+	c.call.cache = argPath(c.options.Images, layout.BaseCache)
+	c.call.pullsHostArch = true
 	c.addFlag(ic.FlagImageCache, c.call.cache)
 	if userFlag := c.findExtraFlag(ic.FlagImageCache); userFlag != nil {
 		c.call.cache = argPath(userFlag.value)
 	}
 	id := []byte(c.Cell.Arch)
 	for _, n := range names {
-		if id = yamltree.AppendData(id, n); n != nil {
+		id = yamltree.AppendData(id, n)
+		if n != nil {
 			c.baseAt = labelOf(n)
 		}
 	}

@@ -16,7 +16,8 @@ func (p *Planner) withClones(drafts []*draft, report *diag.Report) []*draft {
 	if p.Clones <= 1 {
 		return drafts
 	}
-	isCloned, isParent := map[string]bool{}, map[string]bool{}
+	isCloned := map[string]bool{}
+	isParent := map[string]bool{}
 	for _, c := range p.plan.Cells {
 		for _, o := range c.Outputs {
 			isCloned[o.Slug] = true

@@ -24,7 +24,8 @@ func TestAssignLocks(t *testing.T) {
 
 func TestArchGuard(t *testing.T) {
 	t.Parallel()
-	own, other := runtime.GOARCH, map[string]string{"amd64": "arm64", "arm64": "amd64"}[runtime.GOARCH]
+	own := runtime.GOARCH
+	other := map[string]string{"amd64": "arm64", "arm64": "amd64"}[runtime.GOARCH]
 	if other == "" {
 		t.Skip("no image has this architecture")
 	}

@@ -22,7 +22,8 @@ func (c *callBuilder) checkZstdKey() {
 	if n == nil || c.Output.Zstd {
 		return
 	}
-	message, help := "`compression` can only be `zstd`", "write `compression: zstd`, or remove the key"
+	message := "`compression` can only be `zstd`"
+	help := "write `compression: zstd`, or remove the key"
 	if n.Value == "zstd" {
 		message = "an image in the format `" + c.Output.Format + "` cannot have a `compression`"
 		help = "remove the key; it is for " + diag.List(ic.ZstdFormats)

@@ -16,7 +16,8 @@ import (
 
 // findMounts returns the mounts for all that the call reads and writes, and notes those paths in its container.
 func (c *callBuilder) findMounts() *mounts {
-	box, m := &c.call.container, &mounts{workDir: c.workDir}
+	box := &c.call.container
+	m := &mounts{workDir: c.workDir}
 	if c.root != "/" {
 		m.add(c.relToWorkDir("."), true)
 	}

@@ -55,7 +55,8 @@ func (g generatedInput) existingPaths(root string) (names []string) {
 
 // addGenerated records name as an input that a later step creates. A directory must be added before the files in it.
 func (c *callBuilder) addGenerated(name string, u bundle.Untracked) {
-	f, g := &c.call.files, generatedInput{name: u.Path, path: name, glob: u.Glob, namedAt: u.NamedAt}
+	f := &c.call.files
+	g := generatedInput{name: u.Path, path: name, glob: u.Glob, namedAt: u.NamedAt}
 	if u.Copied {
 		g.copyPath = argPath(c.options.Configs, u.Path)
 	}
@@ -71,7 +72,8 @@ func (c *callBuilder) addGenerated(name string, u bundle.Untracked) {
 	// With a glob, the directory may be that of the whole image, which no rule makes.
 	containsImageDir := u.Glob != "" && relpath.IsWithin(c.relToWorkDir(c.Cell.Image.Dir), name)
 	if _, seen := f.optional[name]; !seen && !containsImageDir {
-		f.prerequisites, f.optional[name] = append(f.prerequisites, name), u.Optional
+		f.prerequisites = append(f.prerequisites, name)
+		f.optional[name] = u.Optional
 	}
 	covers := func(other generatedInput) bool {
 		isSame := other.path == name && other.glob == g.glob

@@ -89,7 +89,8 @@ func (p *Planner) checkUnsupportedKeys() []diag.Diagnostic {
 	for _, c := range p.plan.Cells {
 		for _, l := range c.Layers {
 			if !seen[l] {
-				seen[l], out = true, append(out, p.unsupportedKeysIn(l.Node(c.Image))...)
+				seen[l] = true
+				out = append(out, p.unsupportedKeysIn(l.Node(c.Image))...)
 			}
 		}
 	}

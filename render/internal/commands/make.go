@@ -59,7 +59,8 @@ func (l *List) printMake(w io.Writer) {
 	for _, arch := range matrix.Arches {
 		fmt.Fprintf(w, "%s:%s\n", arch, l.slugsOf(arch, continuation))
 	}
-	slugs, optional := map[string]string{}, map[string]bool{} // slugs is keyed by the path of the image
+	slugs := map[string]string{} // by the path of the image
+	optional := map[string]bool{}
 	for _, c := range l.Calls {
 		slugs[c.Output] = c.Slug
 		var needs []string

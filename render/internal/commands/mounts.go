@@ -115,7 +115,8 @@ func (m *mounts) volume(one mount) string {
 	if !one.isRelative {
 		return shell.Quote(one.path + ":" + one.path + options)
 	}
-	start, levelsUp := m.workDir, 0
+	start := m.workDir
+	levelsUp := 0
 	for !relpath.IsWithin(one.path, start) {
 		start = filepath.Dir(start)
 		levelsUp++

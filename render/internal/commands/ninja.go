@@ -45,7 +45,8 @@ func (l *List) printNinja(w io.Writer) {
 	for _, arch := range matrix.Arches {
 		fmt.Fprintf(w, "build %s: phony%s\n", arch, l.slugsOf(arch, continuation))
 	}
-	stampsByPath, usersOutputs := stampCache{}, ninjaOutputs("build.ninja", map[string]string{})
+	stampsByPath := stampCache{}
+	usersOutputs := ninjaOutputs("build.ninja", map[string]string{})
 	programStamp := l.program.stamp()
 	for _, c := range l.Calls {
 		stampsByPath[c.Output] = "built"

@@ -14,7 +14,8 @@ import (
 // selected, so that no call builds it.
 func (p *Planner) checkParents(c *bundle.Config, report *diag.Report) {
 	for _, parent := range c.MadeFrom() {
-		slug, format := parent.Output.Slug, parent.Output.Format
+		slug := parent.Output.Slug
+		format := parent.Output.Format
 		report.AddIn(c.Output.Slug, p.checkCompressedParent(parent)...)
 		if parent.IsBase && !slices.Contains(ic.InputFormats, format) {
 			report.AddIn(c.Output.Slug,
@@ -66,7 +67,8 @@ func (p *Planner) sortParentsFirst(drafts []*draft, report *diag.Report) []*draf
 		for _, slug := range d.call.Parents {
 			visit(p.drafts[slug])
 		}
-		done[d], sorted = true, append(sorted, d)
+		done[d] = true
+		sorted = append(sorted, d)
 	}
 	for _, d := range drafts {
 		visit(d)

@@ -88,7 +88,8 @@ func lastCall(file *syntax.File) (call *syntax.CallExpr, isAlone bool) {
 		case *syntax.CallExpr:
 			return cmd, isAlone
 		case *syntax.BinaryCmd:
-			last, isAlone = cmd.Y.Cmd, false
+			last = cmd.Y.Cmd
+			isAlone = false
 		case *syntax.TimeClause:
 			if cmd.Stmt == nil {
 				return &syntax.CallExpr{}, false
@@ -192,7 +193,8 @@ func (p *program) classify(text string, call *syntax.CallExpr, isAlone bool) {
 		p.files = words[:1]
 		if isAlone {
 			p.runner = onHost
-			p.isLocal, p.seesWorkDir = true, true
+			p.isLocal = true
+			p.seesWorkDir = true
 		}
 	case slices.Contains(Engines, name):
 		if isAlone {
@@ -255,7 +257,8 @@ func (p *program) classifyEngine(prefix, words []string) {
 	switch {
 	case len(words) == 1 && (path.IsAbs(words[0]) || !strings.Contains(words[0], "/")):
 		p.engine = programName(words[0])
-		p.isLocal, p.seesWorkDir = true, true
+		p.isLocal = true
+		p.seesWorkDir = true
 	case len(words) > 1 && words[1] == "run" && !strings.Contains(strings.Join(prefix, " "), "DOCKER_"):
 		p.classifyContainer(words[2:])
 	}

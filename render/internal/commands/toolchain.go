@@ -42,7 +42,8 @@ func (c *callBuilder) chooseContainer() (image, pull string) {
 
 // toolchainImage returns the container image of an entry of `toolchains`, or "". The entry may be nil.
 func toolchainImage(entry *yamltree.Node) string {
-	name, tag := getNonNull(entry, "container"), cmp.Or(getNonNull(entry, "tag"), getNonNull(entry, "version"))
+	name := getNonNull(entry, "container")
+	tag := cmp.Or(getNonNull(entry, "tag"), getNonNull(entry, "version"))
 	switch {
 	case name == nil:
 		return ""
@@ -87,13 +88,15 @@ func defaultToolchain(w *render.Workspace) *yamltree.Node {
 // checkUnusedContainer warns that the workspace names a container, if tailor calls the installed Image Customizer
 // without having been told to.
 func (p *Planner) checkUnusedContainer() []diag.Diagnostic {
-	key, at := "build.container", diag.Label{Span: p.w.Settings.Container.Span}
+	key := "build.container"
+	at := diag.Label{Span: p.w.Settings.Container.Span}
 	if p.w.Settings.Container.Value == "" {
 		name := getNonNull(defaultToolchain(p.w), "container")
 		if name == nil {
 			return nil
 		}
-		key, at = "toolchains", labelOf(name)
+		key = "toolchains"
+		at = labelOf(name)
 	}
 	if p.hasProgram {
 		return nil

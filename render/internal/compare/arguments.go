@@ -43,7 +43,8 @@ func (s *Comparison) classifyArgs(ctx context.Context, c Range, takesFiles bool)
 	}
 	place, err := load.FindAround(s.Workspace, s.Printer)
 	if err != nil { // the error is reported later, unless both sides are other workspaces
-		out.sides, s.Selection.Names = s.Selection.Names, nil
+		out.sides = s.Selection.Names
+		s.Selection.Names = nil
 		return out
 	}
 	w, err := render.OpenContext(ctx, place, render.OpenOptions{}, nil)
@@ -67,7 +68,8 @@ func (s *Comparison) classifyArgs(ctx context.Context, c Range, takesFiles bool)
 // named and all file arguments are configs, these are added to names too.
 func (w *positionalArgs) withSlugs(names []render.Arg, ws *render.Workspace) []render.Arg {
 	if len(w.sides) > 0 && !slices.ContainsFunc(w.fileArgs, func(word render.Arg) bool { return !ws.Knows(word.Value) }) {
-		names, w.files = append(names, w.fileArgs...), nil
+		names = append(names, w.fileArgs...)
+		w.files = nil
 	}
 	for i, word := range names {
 		if ws.Image(word.Value) == nil && ws.Knows(ws.Slug(word.Value)) {
@@ -94,7 +96,8 @@ func (w *positionalArgs) classify(
 	case !isPath && isRevision(ctx, repo, name):
 		w.sides = append(w.sides, word)
 	case w.takesFiles && (isThere || w.addDeleted(ctx, repo, file, ws.Marker())):
-		w.files, w.fileArgs = append(w.files, file), append(w.fileArgs, word)
+		w.files = append(w.files, file)
+		w.fileArgs = append(w.fileArgs, word)
 	case mayBeCell(ws, name, isName):
 		return true
 	case !isName: // a directory, or a revision that does not exist
@@ -152,7 +155,8 @@ func (w positionalArgs) setSides(from, to *Side) {
 		ends = append(ends, splitRange(word)...)
 	}
 	for i, d := range []*Side{from, to} {
-		d.isPositional, d.takesFiles = len(ends) > 0, w.takesFiles
+		d.isPositional = len(ends) > 0
+		d.takesFiles = w.takesFiles
 		if i < len(ends) {
 			d.arg = ends[i]
 		}

@@ -56,7 +56,8 @@ func (s *Comparison) Failed() bool {
 func (s *Comparison) Close() []diag.Part {
 	parts := make([]diag.Part, len(s.sides))
 	for i, d := range s.sides {
-		if parts[i] = d.part(); d.tree != nil {
+		parts[i] = d.part()
+		if d.tree != nil {
 			d.tree.Close()
 		}
 	}
@@ -171,7 +172,8 @@ func slugsOf(cells []diff.Cell) []string {
 
 // loadSides renders the sides that the options or words name, by default HEAD and the working tree.
 func (s *Comparison) loadSides(ctx context.Context, c Range, w positionalArgs) (from, to *Side, err error) {
-	from, to = s.newSide(c.From, true), s.newSide(c.To, false)
+	from = s.newSide(c.From, true)
+	to = s.newSide(c.To, false)
 	w.setSides(from, to)
 	if from.arg.Value == "" {
 		from.arg = render.Arg{Value: "HEAD", Span: s.Origin.File.Find("HEAD")}
@@ -201,7 +203,8 @@ func (s *Comparison) loadSides(ctx context.Context, c Range, w positionalArgs) (
 // commonFaults returns the errors about the selection that both sides have. An image or a cell that only one side has
 // was added or removed, which is no error.
 func commonFaults(from, to *Side) []diag.Diagnostic {
-	a, b := from.selectionFaults.All(), to.selectionFaults.All()
+	a := from.selectionFaults.All()
+	b := to.selectionFaults.All()
 	if from.Plan == nil || to.Plan == nil {
 		return append(a, b...)
 	}
@@ -232,7 +235,8 @@ func commonFaults(from, to *Side) []diag.Diagnostic {
 // KeepChanged leaves only the cells in a plan that are new or have another digest than in since, a revision or a
 // directory.
 func (s *Comparison) KeepChanged(ctx context.Context, plan *render.Plan, since render.Arg) error {
-	w, from := plan.Workspace(), s.newSide(since, true)
+	w := plan.Workspace()
+	from := s.newSide(since, true)
 	if err := from.locate(ctx); err != nil {
 		return err
 	}
@@ -264,7 +268,8 @@ func (s *Comparison) WorkingTree() *Side {
 // WarnOfIgnored calls [load.IgnoredIncludes] for all sides. A revision gets ignored files from the working tree, so
 // the change that stops using a secret shows it as the old value.
 func (s *Comparison) WarnOfIgnored(ctx context.Context, output string) {
-	warned, off := map[string]bool{}, false
+	warned := map[string]bool{}
+	off := false
 	for _, d := range slices.Backward(s.sides) { // the newest side first
 		if d.Plan == nil {
 			continue

@@ -108,7 +108,8 @@ func (d *Side) revisionFault(err error) {
 		}
 		d.fault(codeUnknownRevision, "the two ends of `"+unknown.Revision+"` have no merge base", help)
 	case errors.As(err, &unknown):
-		what, help := "revision", unknownHelp(unknown)
+		what := "revision"
+		help := unknownHelp(unknown)
 		if d.isPositional && d.takesFiles {
 			what = "revision or file"
 			if near := render.NearFile(os.DirFS("."), unknown.Revision, path.Clean(unknown.Revision)); near != "" {
@@ -197,14 +198,18 @@ func (d *Side) ignoreBrokenRevision(now *diag.Report) {
 		return
 	}
 	part := d.part()
-	part.Printer.Format, part.List = diag.Short, part.List[:1]
+	part.Printer.Format = diag.Short
+	part.List = part.List[:1]
 	var first strings.Builder
 	_ = diag.Print(&first, part) // a Builder does not fail
 	note := diag.Warn(codeBroken, d.arg.Span,
 		"`"+d.arg.Value+"` does not render, so all cells are treated as new or affected", "")
 	note.Notes = []string{strings.TrimSpace(first.String())}
 	d.notes = append(d.notes, note)
-	d.report, d.selectionFaults, d.Plan, d.Cells = diag.Report{}, diag.Report{}, nil, nil
+	d.report = diag.Report{}
+	d.selectionFaults = diag.Report{}
+	d.Plan = nil
+	d.Cells = nil
 }
 
 // repository finds the repository around the workspace of the run, once.

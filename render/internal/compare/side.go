@@ -60,7 +60,8 @@ func (d *Side) locateAndLoad(ctx context.Context) error {
 // locate finds the workspace of the side. Errors in the argument go to the report of the run.
 func (d *Side) locate(ctx context.Context) (err error) {
 	d.Name = cmp.Or(d.arg.Value, diff.WorkingTree)
-	if d.Place, err = d.find(ctx); d.comparison.Report.HasErrors() {
+	d.Place, err = d.find(ctx)
+	if d.comparison.Report.HasErrors() {
 		d.Place = render.Place{}
 	}
 	return cmp.Or(err, ctx.Err())
@@ -77,7 +78,8 @@ func (d *Side) load(ctx context.Context, now *checkout) error {
 	}
 	files := d.tree.AsCheckout(nil, nil)
 	if now != nil {
-		files, d.tree.KeepLineEnds = load.CheckedOut(now.w, now.tree, d.tree), true
+		files = load.CheckedOut(now.w, now.tree, d.tree)
+		d.tree.KeepLineEnds = true
 	}
 	err := d.render(ctx, files, files)
 	if failure := d.tree.Err(); failure != nil {
@@ -104,8 +106,10 @@ func (d *Side) render(ctx context.Context, files view.View, git bundle.Git) erro
 		return err
 	}
 	defer w.Close()
-	d.Path, d.Source = d.printer.Path, w.File
-	selection.Partial, selection.Faults = true, &d.selectionFaults
+	d.Path = d.printer.Path
+	d.Source = w.File
+	selection.Partial = true
+	selection.Faults = &d.selectionFaults
 	d.Plan = w.Plan(selection)
 	if w.Settings.NoAssets { // as when it is rendered, there are no warnings about them
 		for _, code := range []diag.Code{render.CodeAssetOutside, render.CodeAssetTooLarge, render.CodeAssetIrregular} {
@@ -145,9 +149,11 @@ func (d *Side) find(ctx context.Context) (render.Place, error) {
 
 // part returns the diagnostics of the side for printing.
 func (d *Side) part() diag.Part {
-	printer, all := d.printer, d.report.All()
+	printer := d.printer
+	all := d.report.All()
 	if d.tree != nil {
-		printer.Revision, printer.Prefix = d.arg.Value, d.prefix
+		printer.Revision = d.arg.Value
+		printer.Prefix = d.prefix
 	}
 	if d.isOld {
 		all = slices.DeleteFunc(all, func(d diag.Diagnostic) bool { return d.Severity == diag.Warning })

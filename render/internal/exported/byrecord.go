@@ -36,11 +36,13 @@ func (r *Review) pastOf(f *Finding) threeway.History {
 	if f.recordEntry == nil {
 		return committed
 	}
-	recorded, heads := parse(f.recordEntry.Text), r.history.heads()
+	recorded := parse(f.recordEntry.Text)
+	heads := r.history.heads()
 	head := r.history.versionAt(heads[0], f.Path)
 	mayBeUndone := f.recordEntry.Absorbed && len(heads) == 1 && head.sources != nil
 	return func(part threeway.Locator) threeway.Agreement {
-		old, config := threeway.Agreement{Value: part(recorded), Known: true}, part(f.doc.Root)
+		old := threeway.Agreement{Value: part(recorded), Known: true}
+		config := part(f.doc.Root)
 		if mayBeUndone && yamltree.Equal(old.Value, config) && yamltree.Equal(part(head.config()), config) &&
 			yamltree.Equal(part(head.sources), part(f.sources)) {
 			return committed(part)

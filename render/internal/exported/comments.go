@@ -61,8 +61,10 @@ func IsMachineComment(line string) bool { return isHeader(line) || yamledit.IsMo
 // CommentChanges returns the comments that a person has added to and deleted from the config d since its comments were
 // last absorbed.
 func (r *Review) CommentChanges(d output.Drift) (added, dropped []string) {
-	current, last := humanComments(d.Text), cmp.Or(r.record.entries()[d.Path], &entry{})
-	old, fresh := last.Notes, current.minus(last.Notes)
+	current := humanComments(d.Text)
+	last := cmp.Or(r.record.entries()[d.Path], &entry{})
+	old := last.Notes
+	fresh := current.minus(last.Notes)
 	isKnown := last.Complete && (last.Stamp == r.record.stamp || bytes.Equal(last.Text, d.Text))
 	if !isKnown && !bytes.Equal(d.Text, d.Config.Text) {
 		old, fresh = r.commentsByHistory(d, last, current)
@@ -78,7 +80,8 @@ func (r *Review) CommentChanges(d output.Drift) (added, dropped []string) {
 // last, the record entry of d, may be incomplete. It reads commits only if the config and its sources disagree about a
 // comment.
 func (r *Review) commentsByHistory(d output.Drift, last *entry, current lines) (old, fresh lines) {
-	old, fresh = last.Notes, current.minus(last.Notes)
+	old = last.Notes
+	fresh = current.minus(last.Notes)
 	unknown := slices.DeleteFunc(slices.Clone(fresh), r.inSources(d.Config))
 	// otherwise the config had no comments, so each one is new
 	if last.Stamp != r.record.stamp || humanComments(last.Text) != nil {
@@ -91,7 +94,8 @@ func (r *Review) commentsByHistory(d output.Drift, last *entry, current lines) (
 	if slices.ContainsFunc(old.minus(current), r.inSources(d.Config)) { // that commit did not absorb the config's comments
 		committed = committed.minus(unknown)
 	}
-	if old = append(old.minus(committed), committed...); isAbsorbed {
+	old = append(old.minus(committed), committed...)
+	if isAbsorbed {
 		fresh = current.minus(old)
 	}
 	return old, fresh

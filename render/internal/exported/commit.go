@@ -49,7 +49,8 @@ func (h *history) loadCommit(commit string) {
 		v := &version{commit: commit, text: h.readFile(commit, filepath.Join(h.dir, f.Path))}
 		v.config = sync.OnceValue(func() *yamltree.Node { return parse(v.text) })
 		if last := h.versions[f.Path][h.lastLoaded[f.Path]]; last != nil && bytes.Equal(last.text, v.text) {
-			v.text, v.config = last.text, last.config
+			v.text = last.text
+			v.config = last.config
 		} else if h.versions[f.Path] == nil {
 			h.versions[f.Path] = map[string]*version{}
 		}
@@ -89,7 +90,8 @@ func (h *history) readSources(s snapshot, versions map[string]*version) {
 	}
 	if !h.renderVersions(s, marker, versions) {
 		for _, v := range versions {
-			v.sources, v.broken = nil, true
+			v.sources = nil
+			v.broken = true
 		}
 	}
 }
@@ -97,7 +99,8 @@ func (h *history) readSources(s snapshot, versions map[string]*version) {
 // restrictMembers returns marker, the text of a tailor.yaml, with images as its only members and without its `export`
 // section. It returns nil if marker is not YAML, or if one of images is unknown or defined in that file itself.
 func (h *history) restrictMembers(marker []byte, images []string) []byte {
-	root, dirs := parse(marker), make([]*yamltree.Node, len(images))
+	root := parse(marker)
+	dirs := make([]*yamltree.Node, len(images))
 	for i, name := range images {
 		img := h.w.Image(name)
 		if img == nil || img.Path == h.w.Marker() || root == nil {
@@ -130,7 +133,8 @@ func (h *history) renderVersions(s snapshot, marker []byte, versions map[string]
 		return false
 	}
 	defer w.Close()
-	plan, bySlug := w.Plan(render.Selection{Partial: true, Faults: &diag.Report{}}), map[string]*version{}
+	plan := w.Plan(render.Selection{Partial: true, Faults: &diag.Report{}})
+	bySlug := map[string]*version{}
 	configs := map[*render.Image]map[string]bool{}
 	for _, c := range plan.Cells {
 		if configs[c.Image] == nil {
@@ -138,13 +142,17 @@ func (h *history) renderVersions(s snapshot, marker []byte, versions map[string]
 		}
 		for _, out := range c.Outputs {
 			name := exportPath(h.options, render.Rendering{Cell: c, Output: out})
-			bySlug[out.Slug], configs[c.Image][name] = versions[name], true
+			bySlug[out.Slug] = versions[name]
+			configs[c.Image][name] = true
 		}
 	}
 	plan.Keep(func(slug string) bool { return bySlug[slug] != nil })
 	for _, c := range plan.Render() {
 		if v := bySlug[c.Output.Slug]; v != nil {
-			v.sources, v.slug, v.image, v.siblings = c.Config, c.Output.Slug, c.Cell.Image.Name, configs[c.Cell.Image]
+			v.sources = c.Config
+			v.slug = c.Output.Slug
+			v.image = c.Cell.Image.Name
+			v.siblings = configs[c.Cell.Image]
 		}
 	}
 	return !w.Report().HasErrors() && (s.commit == workingTree || h.tree.Err() == nil)

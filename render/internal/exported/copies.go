@@ -57,7 +57,8 @@ func (s *step) candidatesFor(img *render.Image) []candidate {
 // asCopyOf returns a merge if s has all changes that the commit original made to the sources of img, and another if it
 // has those of the whole branch that ends there. files are the sources that s changed.
 func (s *step) asCopyOf(img *render.Image, files []string, original string, parents []string) (all []*merge) {
-	h, onto := s.h, s.parents[0]
+	h := s.h
+	onto := s.parents[0]
 	changedSince := func(from string) []string { return h.repo.ChangedFiles(h.ctx, from, original, h.globsOf(img)) }
 	addIfCopied := func(from string, changed []string) {
 		if from == onto || !slices.Equal(changed, files) {

@@ -60,7 +60,8 @@ func (r *Review) deletedByCommit(missing []string) (deleted []*Finding) {
 // chooseNextText decides how an export overwrites the existing config of f. It sets f.Next, which preserves the layout
 // and comments of a config that a person has edited, and sets f.Copy if the file needs a backup.
 func (r *Review) chooseNextText(f *Finding) {
-	file, header := filepath.Join(r.dir, f.Path), headerOf(f.Config.Text)
+	file := filepath.Join(r.dir, f.Path)
+	header := headerOf(f.Config.Text)
 	last := r.record.validEntry(f.Path, f.Recorded)
 	switch isGenerated := f.Printed && (f.State == output.InSync || f.State == output.SourcesChanged); {
 	case isGenerated && !r.w.Settings.KeepEdits && (last == nil || !last.Absorbed):
@@ -68,7 +69,9 @@ func (r *Review) chooseNextText(f *Finding) {
 		return
 	case f.Printed:
 	case f.State == output.InSync:
-		if f.Next, f.Copy = withHeader(f.Text, header), false; bytes.Equal(f.Next, f.Text) {
+		f.Next = withHeader(f.Text, header)
+		f.Copy = false
+		if bytes.Equal(f.Next, f.Text) {
 			f.Next = nil
 		}
 		return
@@ -109,7 +112,9 @@ func (r *Review) MergedText(f *Finding) []byte {
 // SourcesWritten switches a review from [ForAbsorb] to [ForRecord]. merged has the new texts of the configs whose
 // sources had changed too, by their paths. All other files are left as they are.
 func (r *Review) SourcesWritten(merged map[string][]byte) {
-	r.purpose, r.merged, r.chosen = ForRecord, merged, r.findings
+	r.purpose = ForRecord
+	r.merged = merged
+	r.chosen = r.findings
 }
 
 // planRecord gives the merged texts to their configs, unless a file was saved again after absorb read it.
@@ -118,7 +123,9 @@ func (r *Review) planRecord(cases []*output.Case) {
 	for _, k := range cases {
 		f := r.newFinding(k)
 		if text := r.merged[k.Path]; text != nil && bytes.Equal(k.Text, r.chosen[k.Path].Text) {
-			k.State, k.Next, k.Copy = output.SourcesChanged, text, r.LosesUncommitted(filepath.Join(r.dir, k.Path), k.Text, text)
+			k.State = output.SourcesChanged
+			k.Next = text
+			k.Copy = r.LosesUncommitted(filepath.Join(r.dir, k.Path), k.Text, text)
 			f.inRemarks = true
 		}
 	}
@@ -130,7 +137,8 @@ func (r *Review) Remarks(dryRun bool) []string {
 	var changes, copies []string
 	files := map[string][]string{}
 	for _, name := range slices.Sorted(maps.Keys(r.findings)) {
-		f, file := r.findings[name], diag.Clean(filepath.Join(r.dir, name))
+		f := r.findings[name]
+		file := diag.Clean(filepath.Join(r.dir, name))
 		if !f.inRemarks {
 			continue
 		}

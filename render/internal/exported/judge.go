@@ -12,7 +12,8 @@ import (
 // judge sets the state of each case. It is the one place that decides who changed an exported config, and consults the
 // three sources of evidence that the package comment lists.
 func (r *Review) judge(cases []*output.Case) {
-	r.findings, r.groups = make(map[string]*Finding, len(cases)), nil
+	r.findings = make(map[string]*Finding, len(cases))
+	r.groups = nil
 	var undecided []*Finding
 	for _, k := range cases {
 		f := r.newFinding(k)
@@ -44,7 +45,8 @@ func (r *Review) newFinding(k *output.Case) *Finding {
 	case isOrphan && !k.Listed:
 		k.State = output.NoCell
 	case !isOrphan && k.Text == nil:
-		if k.State = output.NeverExported; k.Listed {
+		k.State = output.NeverExported
+		if k.Listed {
 			k.State = output.FileDeleted
 		}
 	case k.SameData:
@@ -74,7 +76,8 @@ func (r *Review) judgeByHead(f *Finding) bool {
 		return false
 	}
 	if printed := v.rendersText(f.Text); printed || yamltree.Equal(v.config(), v.sources) {
-		f.State, f.Printed = output.SourcesChanged, f.Printed || printed
+		f.State = output.SourcesChanged
+		f.Printed = f.Printed || printed
 		return true
 	}
 	return false
@@ -91,9 +94,11 @@ func (r *Review) mergeThreeWay(f *Finding, past threeway.History) {
 		switch {
 		case old.Known:
 		case f.Listed && !f.FileDiffers: // the manifest is the last resort
-			old.Value, old.Known = part(f.doc.Root), true
+			old.Value = part(f.doc.Root)
+			old.Known = true
 		default:
-			old.Value, old.Known = part(f.sources), f.Listed && !f.SourcesDiffer
+			old.Value = part(f.sources)
+			old.Known = f.Listed && !f.SourcesDiffer
 		}
 		return old
 	})

@@ -98,7 +98,8 @@ func (h *history) explainsConfig(m *merge, name string, at *version, part threew
 	ours := h.versionAt(m.onto, name)
 	merged := ours.text
 	for _, c := range m.changes {
-		base, theirs := h.versionAt(c.from, name), h.versionAt(c.to, name)
+		base := h.versionAt(c.from, name)
+		theirs := h.versionAt(c.to, name)
 		// A conflict may be resolved with either side. In a copy that is committed, the same could be an amended edit.
 		mayChoose := !m.isCopy ||
 			at.commit == workingTree && !bytes.Equal(ours.text, base.text) && !bytes.Equal(theirs.text, base.text)

@@ -42,7 +42,8 @@ func (s *step) wasTyped(cell *render.Cell, value *yamltree.Node) (was bool) {
 // wasTypedElsewhere reports whether old text gives the scalar n because of new text in a layer of cell: a param that n
 // uses, or the name of the feature or the included file that n is in.
 func (s *step) wasTypedElsewhere(cell *render.Cell, n *yamltree.Node) bool {
-	usesParams, file := template.Is(n.Span.Text()), layout.Stem(path.Base(n.Span.File.Path))
+	usesParams := template.Is(n.Span.Text())
+	file := layout.Stem(path.Base(n.Span.File.Path))
 	causes := func(t scalar) bool {
 		keys := strings.Split(t.place, "\x00")
 		if slices.Contains(keys, "params") {

@@ -71,7 +71,8 @@ func (r *Review) conflictFault(group []*Finding, code diag.Code) *diag.Diagnosti
 	if d := r.syntaxFault(group[0], code); d != nil {
 		return d
 	}
-	f, files := group[0], make([]string, len(group))
+	f := group[0]
+	files := make([]string, len(group))
 	for i, member := range group {
 		files[i] = r.DisplayPath(member.Path)
 	}
@@ -130,7 +131,8 @@ func (r *Review) orphanFault(f *Finding) *diag.Diagnostic {
 		"`"+file+"` no longer has a cell, and tailor cannot tell whether that is intended",
 		"if the config is right, run `"+r.ForceCommand("absorb", file)+"`\nif the sources are right, run `"+
 			removeCommand(file)+"`")
-	if d.Notes = f.reasons(); f.State == output.BothChanged {
+	d.Notes = f.reasons()
+	if f.State == output.BothChanged {
 		d.Message = "`" + file + "` was edited since the export, and the sources no longer export it"
 	}
 	return &d
@@ -142,7 +144,8 @@ func (r *Review) overwriteWarning(f *Finding) *diag.Diagnostic {
 	if len(f.reasons()) == 0 || f.State == output.Unrecorded {
 		return nil
 	}
-	file, verb := r.DisplayPath(f.Path), "overwrites"
+	file := r.DisplayPath(f.Path)
+	verb := "overwrites"
 	if f.Config == nil {
 		verb = "deletes"
 	}

@@ -135,7 +135,8 @@ func (r *Review) UpdateRecord(want output.Want, changes *output.Changes, absorbe
 	if len(want.Configs) == 0 || !isAbsorbed && changes.Idle() && (r.record.isCurrent() || want.Record && !r.InGit()) {
 		return
 	}
-	entries, changed := r.record.entries(), r.forgetDeleted() || full
+	entries := r.record.entries()
+	changed := r.forgetDeleted() || full
 	for i := range want.Configs {
 		c := &want.Configs[i]
 		e := r.nextEntry(c, cmp.Or(entries[c.Path], &entry{}))
@@ -143,7 +144,9 @@ func (r *Review) UpdateRecord(want output.Want, changes *output.Changes, absorbe
 			continue
 		}
 		if hasChanged, ok := absorbed[c.Path]; ok {
-			e.Notes, e.Complete, e.Absorbed = humanComments(e.Text), !bytes.Equal(e.Text, c.Text), e.Absorbed || hasChanged
+			e.Notes = humanComments(e.Text)
+			e.Complete = !bytes.Equal(e.Text, c.Text)
+			e.Absorbed = e.Absorbed || hasChanged
 		}
 		changed = changed || !reflect.DeepEqual(entries[c.Path], e)
 		entries[c.Path] = e
@@ -157,7 +160,8 @@ func (r *Review) UpdateRecord(want output.Want, changes *output.Changes, absorbe
 func (r *Review) nextEntry(c *bundle.Config, old *entry) *entry {
 	before, after := c.Text, c.Text
 	if f := r.findings[c.Path]; f != nil {
-		if before, after = f.Text, f.Next; after == nil && f.State != output.InSync {
+		before, after = f.Text, f.Next
+		if after == nil && f.State != output.InSync {
 			return nil
 		} else if after == nil {
 			after = before

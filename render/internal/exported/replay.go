@@ -15,7 +15,8 @@ type change struct{ from, to string }
 // replay applies changes to the sources of img in the commit onto, in memory. It merges data, not lines. ours resolves
 // each conflict in favor of onto, and theirs the other way. Both replace only the files whose data changes.
 func (h *history) replay(img *render.Image, onto string, changes ...change) (ours, theirs snapshot) {
-	ours, theirs = snapshot{onto, map[string][]byte{}}, snapshot{onto, map[string][]byte{}}
+	ours = snapshot{onto, map[string][]byte{}}
+	theirs = snapshot{onto, map[string][]byte{}}
 	original := map[string][]byte{}
 	for _, c := range changes {
 		names := h.repo.ChangedFiles(h.ctx, c.from, c.to, h.globsOf(img))
@@ -24,7 +25,9 @@ func (h *history) replay(img *render.Image, onto string, changes ...change) (our
 		for i, text := range h.readFiles(onto, h.root, names) {
 			name := names[i]
 			if _, isMerged := original[name]; !isMerged {
-				original[name], ours.files[name], theirs.files[name] = text, text, text
+				original[name] = text
+				ours.files[name] = text
+				theirs.files[name] = text
 			}
 			ours.files[name] = mergeFile(from[i], ours.files[name], to[i])
 			theirs.files[name] = mergeFile(from[i], to[i], theirs.files[name])

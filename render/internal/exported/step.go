@@ -30,7 +30,8 @@ type step struct {
 // stepOf returns the step that led to v, a version that [history.walk] has passed. If v is nil, it returns the step
 // from HEAD to the working tree.
 func (h *history) stepOf(v *version) *step {
-	commit, parents := workingTree, h.heads()
+	commit := workingTree
+	parents := h.heads()
 	if v != nil && len(h.changeCache[v.commit]) > 0 {
 		commit, parents = h.changeCache[v.commit][0], h.changeCache[v.commit][1:]
 	}

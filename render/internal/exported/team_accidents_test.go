@@ -36,7 +36,8 @@ type sides struct{ config, source facts }
 
 // committed returns the facts of HEAD.
 func (m *team) committed() sides {
-	here, dir := m.git("rev-parse", "--show-toplevel"), m.clone()
+	here := m.git("rev-parse", "--show-toplevel")
+	dir := m.clone()
 	m.t.Chdir(dir)
 	defer m.t.Chdir(here)
 	return sides{configFacts(), m.sourceFacts()}

@@ -67,7 +67,8 @@ func differences(a, b facts) []place {
 }
 
 func factsOf(tree func(file string) *yamltree.Node) facts {
-	all, count := facts{}, 0
+	all := facts{}
+	count := 0
 	for _, file := range configs {
 		system := tree(file).Get("os")
 		if len(system.Get("modules").List()) != 1 {
@@ -117,7 +118,8 @@ func (m *team) sourceFacts() facts {
 }
 
 func plainFacts() facts {
-	all, lines := facts{}, strings.Split(read("plain"), "\n")
+	all := facts{}
+	lines := strings.Split(read("plain"), "\n")
 	for i, at := range places() {
 		_, all[at], _ = strings.Cut(lines[2*i], "=")
 	}
@@ -150,7 +152,8 @@ func (m *team) edited(text, slot string) string {
 		key, snippet = "users", "- name: "+slot+"\n  uid: "+number
 	}
 	m.require(yaml.Unmarshal([]byte(text), &doc) == nil && yaml.Unmarshal([]byte(snippet), &addition) == nil, text)
-	parent, nodes := find(&doc, key), addition.Content[0].Content
+	parent := find(&doc, key)
+	nodes := addition.Content[0].Content
 	if parent == nil || parent.Kind != addition.Content[0].Kind {
 		return text
 	}

@@ -20,7 +20,8 @@ import (
 func (r *Review) rewrite(f *Finding, doc *yamledit.Document, want *yamltree.Node) []byte {
 	printed := render.Rendering{Config: want}.Text()
 	g := grafter{Review: r, existing: doc.Comments(), added: yamledit.Comments{}, dropped: yamledit.Comments{}}
-	g.origins, g.isInSources = map[*yamltree.Node]*yamltree.Node{}, r.inSources(f.Config)
+	g.origins = map[*yamltree.Node]*yamltree.Node{}
+	g.isInSources = r.inSources(f.Config)
 	g.revertsEdit = f.State != output.SourcesChanged && want == f.sources
 	g.cellComments = sync.OnceValue(func() lines { return r.sourceComments(f.Config) })
 	g.absorbedComments = cmp.Or(r.record.entries()[f.Path], &entry{}).Notes
@@ -100,9 +101,12 @@ func (g *grafter) graftList(old, want *yamltree.Node) *yamltree.Node {
 		case m.Old < 0:
 			list = append(list, g.replaceValue(nil, want.Items[m.New]))
 		case m.Moved: // only the moved item is rewritten, and it keeps its comments
-			from, moved := old.Items[m.Old].Span, *g.graft(old.Items[m.Old], want.Items[m.New])
+			from := old.Items[m.Old].Span
+			moved := *g.graft(old.Items[m.Old], want.Items[m.New])
 			moved.Span = want.Items[m.New].Span
-			g.added[moved.Span], g.dropped[from], list = g.existing[from], g.existing[from], append(list, &moved)
+			g.added[moved.Span] = g.existing[from]
+			g.dropped[from] = g.existing[from]
+			list = append(list, &moved)
 		default:
 			list = append(list, g.graft(old.Items[m.Old], want.Items[m.New]))
 		}
@@ -118,17 +122,20 @@ func (g *grafter) replaceValue(old, want *yamltree.Node) *yamltree.Node {
 	if old == nil {
 		return want
 	}
-	comment, had := g.added[want.Span], g.existing[old.Span]
+	comment := g.added[want.Span]
+	had := g.existing[old.Span]
 	if len(comment.Above) == 0 {
 		had.Above = nil
 	}
-	if had.Below = nil; len(comment.Behind) == 0 {
+	had.Below = nil
+	if len(comment.Behind) == 0 {
 		had.Behind = had.Without(func(line string) bool {
 			return g.isInSources(line) || !g.revertsEdit && !slices.Contains(g.absorbedComments, line)
 		}).Behind
 	}
 	had.Above = had.Without(g.isInSources).Above
-	g.added[old.Span], g.dropped[old.Span] = comment, had.Without(comment.Has)
+	g.added[old.Span] = comment
+	g.dropped[old.Span] = had.Without(comment.Has)
 	if isQuoted := old.Style == yamltree.SingleQuoted || old.Style == yamltree.DoubleQuoted; isQuoted &&
 		want.Type == yamltree.String && want.Kind == yamltree.Scalar && want.Style == yamltree.Plain {
 		want = yamltree.NewString(want.Value, old.Style, want.Span)

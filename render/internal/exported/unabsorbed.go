@@ -24,10 +24,12 @@ func UnabsorbedNote(
 ) string {
 	recorded := sync.OnceValue(func() map[string]bundle.Entry { return ManifestEntries(o.OutputDir) })
 	var cases []*output.Case
-	listed, exists := map[string]bool{}, map[string]bool{}
+	listed := map[string]bool{}
+	exists := map[string]bool{}
 	for c := range configs {
 		if dir := c.Cell.Image.Dir; !listed[dir] {
-			listed[dir], dir = true, path.Dir(exportPath(o, c.Rendering))
+			listed[dir] = true
+			dir = path.Dir(exportPath(o, c.Rendering))
 			entries, _ := os.ReadDir(filepath.Join(o.OutputDir, dir))
 			for _, e := range entries {
 				exists[e.Name()] = exists[e.Name()] || e.Type().IsRegular()
@@ -89,7 +91,8 @@ func caseIfEdited(c *bundle.Config, o bundle.Options, recorded func() map[string
 // ManifestEntries returns the entries of the manifest in dir by path. The map is empty if the manifest is missing or
 // invalid.
 func ManifestEntries(dir string) map[string]bundle.Entry {
-	entries, name := map[string]bundle.Entry{}, filepath.Join(dir, bundle.ManifestName)
+	entries := map[string]bundle.Entry{}
+	name := filepath.Join(dir, bundle.ManifestName)
 	if info, err := os.Lstat(name); err == nil && info.Mode().IsRegular() {
 		text, _ := os.ReadFile(name)
 		manifest, _ := bundle.ParseManifest(text)

@@ -26,12 +26,15 @@ type inclusion struct {
 // IgnoredIncludes warns of the files that the selected cells include and git ignores. People keep secrets in such
 // files. output names what the command writes, such as "the report".
 func IgnoredIncludes(ctx context.Context, plan *render.Plan, output string) (warnings []diag.Diagnostic) {
-	w, uses := plan.Workspace(), inclusions(plan)
+	w := plan.Workspace()
+	uses := inclusions(plan)
 	root, _ := filepath.EvalSymlinks(w.Dir())
-	targets, asked := map[string]string{}, map[string]bool{}
+	targets := map[string]string{}
+	asked := map[string]bool{}
 	for name, use := range uses {
 		targets[name] = resolveLinks(root, name)
-		asked[targets[name]], asked[use.image.Path] = true, true
+		asked[targets[name]] = true
+		asked[use.image.Path] = true
 	}
 	ignored := revision.IgnoredFiles(ctx, w.Dir(), slices.Sorted(maps.Keys(asked)))
 	for _, name := range slices.Sorted(maps.Keys(uses)) {

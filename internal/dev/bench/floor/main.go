@@ -26,7 +26,8 @@ func main() {
 	args := os.Args[1:]
 	do := floor
 	if args[0] == "pack" {
-		args, do = args[1:], pack
+		args = args[1:]
+		do = pack
 	}
 	if err := do(args[0], args[1]); err != nil {
 		fmt.Fprintln(os.Stderr, err)
@@ -73,7 +74,8 @@ func floor(archive, out string) error {
 			return err
 		}
 		f := file{filepath.Join(out, name), texts[:n]}
-		files, texts = append(files, f), texts[n:]
+		files = append(files, f)
+		texts = texts[n:]
 		if filepath.Dir(f.name) != dir {
 			dir = filepath.Dir(f.name)
 			if err := os.MkdirAll(dir, 0o777); err != nil {

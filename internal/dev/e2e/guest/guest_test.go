@@ -103,7 +103,8 @@ func findGuest(t *testing.T) string {
 // Customizer is at icPath in it.
 func job(t *testing.T, script, icPath string, workspaces ...string) string {
 	t.Helper()
-	ic, dir := os.Getenv("TAILOR_IC"), t.TempDir()
+	ic := os.Getenv("TAILOR_IC")
+	dir := t.TempDir()
 	if ic == "" {
 		t.Fatal("TAILOR_GUEST needs TAILOR_IC, the path of an imagecustomizer binary")
 	}

@@ -14,7 +14,8 @@ import (
 // for a tree without a text.
 func Read(file *source.File, tree *yamltree.Node) (root *Value, head string) {
 	root = valueOf(yamledit.Annotate(cmp.Or(file, &source.File{}).Text, tree))
-	head, root.Comments = strings.Join(root.Comments[:], ""), Comments{}
+	head = strings.Join(root.Comments[:], "")
+	root.Comments = Comments{}
 	return root, head
 }
 
@@ -41,14 +42,16 @@ func (v *Value) String() string {
 // node returns a tree in which each value has a span of its own, and adds the comments for these spans.
 func (v *Value) node(comments yamledit.Comments) *yamltree.Node {
 	if v.Scalar != nil {
-		n, text := *v.Scalar, v.Scalar.Span.Text()
+		n := *v.Scalar
+		text := v.Scalar.Span.Text()
 		n.Span = (&source.File{Text: text}).Span(0, len(text))
 		return &n
 	}
 	if v.Flow && !slices.ContainsFunc(v.Children, (*Value).needsLines) {
 		return yamledit.Value(yamledit.Flow(v.Tree())) // with the quotes that brackets need
 	}
-	entries, items := make([]yamltree.Entry, len(v.Children)), make([]*yamltree.Node, len(v.Children))
+	entries := make([]yamltree.Entry, len(v.Children))
+	items := make([]*yamltree.Node, len(v.Children))
 	for i, c := range v.Children {
 		items[i] = c.node(comments)
 		entries[i] = yamltree.Entry{Key: c.Key, Value: items[i]}
@@ -91,7 +94,8 @@ func (v *Value) TreeWith(given map[*Value]*yamltree.Node) *yamltree.Node {
 	} else if v.Scalar != nil {
 		return v.node(nil)
 	}
-	entries, items := make([]yamltree.Entry, len(v.Children)), make([]*yamltree.Node, len(v.Children))
+	entries := make([]yamltree.Entry, len(v.Children))
+	items := make([]*yamltree.Node, len(v.Children))
 	for i, c := range v.Children {
 		items[i] = c.TreeWith(given)
 		entries[i] = yamltree.Entry{Key: c.Key, Value: items[i]}

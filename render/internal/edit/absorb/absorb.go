@@ -125,10 +125,12 @@ func newRun(ctx context.Context, set *changeset.Set) (*run, error) {
 func (r *run) addFile(f File, name string) error {
 	c := &record{File: f, oldSlug: f.Slug}
 	if old, ok := r.before.bySlug[f.Slug]; ok {
-		c.image, c.cell = old.Cell.Image.Name, old.Cell.Values
+		c.image = old.Cell.Image.Name
+		c.cell = old.Cell.Values
 	}
 	if f.Text == nil {
-		c.fate, r.toRemove = removed, append(r.toRemove, c)
+		c.fate = removed
+		r.toRemove = append(r.toRemove, c)
 		r.track(c)
 		return nil
 	}
@@ -143,12 +145,15 @@ func (r *run) addFile(f File, name string) error {
 		return c.fault(CodeNoConfig, "`"+f.Path+"` is not a config: it has no keys",
 			"to remove its variant, delete the file and name it on the command line")
 	}
-	c.want, c.comments = doc.Root, doc.Comments()
+	c.want = doc.Root
+	c.comments = doc.Comments()
 	for at, comment := range c.comments {
 		c.comments[at] = comment.Without(exported.IsMachineComment)
 	}
 	if f.Slug == "" {
-		c.fate, c.added, r.added = pending, doc.Notes(), append(r.added, c)
+		c.fate = pending
+		c.added = doc.Notes()
+		r.added = append(r.added, c)
 	}
 	c.newSlug = f.Slug
 	r.track(c)
@@ -168,7 +173,9 @@ func (r *run) placeAndProve(ctx context.Context) error {
 		}
 		edit := r.editOf(c.Output.Slug)
 		if edit != nil {
-			g.Comments, g.Added, g.Dropped = edit.comments, edit.added, edit.dropped
+			g.Comments = edit.comments
+			g.Added = edit.added
+			g.Dropped = edit.dropped
 		}
 		if n := len(goals); n == 0 || goals[n-1].Cell != c.Cell {
 			goals = append(goals, g)

@@ -30,7 +30,8 @@ func (r *run) ensureArchAxis(ctx context.Context, c *record) error {
 		g.like = r.now.configs[i]
 	}
 	img := g.like.Cell.Image
-	name, hasAxis := img.Node().Get("fileName"), slices.Contains(img.Matrix.AxisNames(), matrix.ArchAxis)
+	name := img.Node().Get("fileName")
+	hasAxis := slices.Contains(img.Matrix.AxisNames(), matrix.ArchAxis)
 	usual, _ := importer.Arch(".", layout.Stem(g.like.Output.File))
 	if arch == "" || arch == usual && usual == g.like.Cell.Arch && !hasAxis {
 		return nil
@@ -67,7 +68,8 @@ func (r *run) archOnlyConfigs(c *record) []render.Rendering {
 // addAxisBeforeArch adds the axis `variant` to an image that has only `arch`, so that the new config c can get a cell.
 // The existing configs, old, get the value `plain` and new slugs.
 func (r *run) addAxisBeforeArch(ctx context.Context, c *record, old []render.Rendering) error {
-	img, plain := old[0].Cell.Image, matrix.Pair{Axis: firstAxis, Value: "plain"}
+	img := old[0].Cell.Image
+	plain := matrix.Pair{Axis: firstAxis, Value: "plain"}
 	for _, o := range old {
 		slug := matrix.Slug(img.Name, append(matrix.Cell{plain}, o.Cell.Values...), o.Cell.Arch, o.Output.Format)
 		r.printFor(c, "new axis `%s`; the slug %s becomes %s", firstAxis, o.Output.Slug, slug)
@@ -108,7 +110,8 @@ func withArchAxis(def *yamltree.Node, arch string) *yamltree.Node {
 
 // withFileParam returns a definition whose `fileName` is a param, with the old name as its default.
 func withFileParam(def *yamltree.Node, like render.Rendering) *yamltree.Node {
-	param, old := "file", def.Get("fileName")
+	param := "file"
+	old := def.Get("fileName")
 	for like.Names().Params.Get(param) != nil || def.Get("matrix").Get(param) != nil {
 		param += "Name"
 	}

@@ -65,7 +65,8 @@ func (r *run) dropInheritedName(c *record, like matrix.Cell) error {
 	if name == nil || name.Has(yamltree.HasTemplate) || !layout.IsFragment(name.Span.File.Path) {
 		return nil
 	}
-	from, at := name.Span.File.Path, yamledit.Keys("params", param)
+	from := name.Span.File.Path
+	at := yamledit.Keys("params", param)
 	var written *yamltree.Node
 	err := r.editFragment(from, func(root *yamltree.Node) *yamltree.Node {
 		if written = root.At(at); written == nil {

@@ -91,8 +91,11 @@ func (h *history) item(list, word string) *yamltree.Node {
 // change draws an edit of a list that can be made in several configs.
 func (h *history) change(model *yamltree.Node) func(*yamltree.Node) *yamltree.Node {
 	h.serial++
-	name, op, position := pick(h.r, sharedLists...), h.r.IntN(12), h.r.IntN(100)
-	at, fresh := listPath(name), h.item(name, pick(h.r, "lvm2", "jq", "new"+strconv.Itoa(h.serial)))
+	name := pick(h.r, sharedLists...)
+	op := h.r.IntN(12)
+	position := h.r.IntN(100)
+	at := listPath(name)
+	fresh := h.item(name, pick(h.r, "lvm2", "jq", "new"+strconv.Itoa(h.serial)))
 	chosen := pick(h.r, append(slices.Clip(model.At(at).List()), fresh)...)
 	return func(config *yamltree.Node) *yamltree.Node {
 		list := slices.Clone(config.At(at).List())
@@ -123,7 +126,8 @@ func (h *history) change(model *yamltree.Node) func(*yamltree.Node) *yamltree.No
 func (h *history) editConfigs() {
 	all := h.configs()
 	first := pick(h.r, all...)
-	edit, share := h.change(h.want[first]), h.r.IntN(3)
+	edit := h.change(h.want[first])
+	share := h.r.IntN(3)
 	named := slices.DeleteFunc(all, func(name string) bool { return name != first && h.r.IntN(2) >= share })
 	for _, name := range named {
 		h.want[name] = edit(h.want[name])
@@ -190,11 +194,14 @@ var barrier = regexp.MustCompile("note: `\\$\\w+` in .*: its cells will no longe
 
 func (h *history) addByHand() {
 	h.serial++
-	name, file := pick(h.r, sharedLists...), filepath.Join(h.dir, "image.yaml")
+	name := pick(h.r, sharedLists...)
+	file := filepath.Join(h.dir, "image.yaml")
 	text, err := os.ReadFile(file)
 	h.must(err)
-	root, at := yamledit.Value(string(text)), slices.Concat(yamledit.Keys("config"), listPath(name))
-	list, item := root.At(at), h.item(name, "by-hand"+strconv.Itoa(h.serial))
+	root := yamledit.Value(string(text))
+	at := slices.Concat(yamledit.Keys("config"), listPath(name))
+	list := root.At(at)
+	item := h.item(name, "by-hand"+strconv.Itoa(h.serial))
 	if len(list.List()) == 0 { // absorb has moved all its items into fragments
 		return
 	}

@@ -62,14 +62,17 @@ type chooser struct {
 // Choose returns the named configs, or without names those that were edited. The error joins diagnostics.
 func (e Export) Choose(names []render.Arg) (Choice, error) {
 	c := chooser{Export: e, manifest: exported.ManifestEntries(e.Dir), hasNames: len(names) > 0}
-	c.Merged, c.Examined = map[string][]byte{}, map[string]bool{}
+	c.Merged = map[string][]byte{}
+	c.Examined = map[string]bool{}
 	if len(c.manifest) == 0 && !slices.ContainsFunc(e.Drifts, exists) {
 		c.Hint = "no configs were exported to `" + diag.Clean(e.Dir) + "`: " + exportFirst
 	}
 	var errs []error
-	drifts, seen := map[string]output.Drift{}, map[string]bool{}
+	drifts := map[string]output.Drift{}
+	seen := map[string]bool{}
 	for _, d := range e.Drifts {
-		if drifts[d.Path] = d; len(names) == 0 {
+		drifts[d.Path] = d
+		if len(names) == 0 {
 			errs = append(errs, c.chooseUnnamed(d))
 		}
 	}
@@ -138,10 +141,12 @@ func (c *chooser) chooseConfig(d output.Drift) error {
 			return fault
 		}
 		if text := c.Review.MergedText(found); !bytes.Equal(text, d.Text) {
-			f.merged, c.Merged[d.Path] = text, text
+			f.merged = text
+			c.Merged[d.Path] = text
 		}
 	}
-	c.Files, c.Examined[d.Path] = append(c.Files, f), true
+	c.Files = append(c.Files, f)
+	c.Examined[d.Path] = true
 	return nil
 }
 

@@ -40,7 +40,8 @@ func (r *run) noteBarriers(all []tidy.Barrier) {
 // a subset of the cells.
 func (r *run) describeCells(p placement.Placed, describe func([]matrix.Cell) string) string {
 	img := p.Cells[0].Image
-	total, ofImage := r.now.w.CountCells(img, nil), ""
+	total := r.now.w.CountCells(img, nil)
+	ofImage := ""
 	if len(r.now.w.Images) > 1 {
 		ofImage = " of " + img.Name
 	}
@@ -66,7 +67,8 @@ func (r *run) describeCells(p placement.Placed, describe func([]matrix.Cell) str
 func (r *run) describeLocations(p placement.Placed) string {
 	shown := make([]string, len(p.Places))
 	for i, place := range p.Places {
-		if shown[i] = r.set.Shown(place.File); place.Line > 0 {
+		shown[i] = r.set.Shown(place.File)
+		if place.Line > 0 {
 			shown[i] += ":" + strconv.Itoa(place.Line)
 		} else if left, _ := r.set.Read(place.File); left == nil {
 			shown[i] += " (removed)"

@@ -63,7 +63,8 @@ func (r *run) newFormat(c render.Rendering) string {
 // `outputs` entry switch to the same format, it edits that entry; otherwise it overrides it in the fragment of the
 // cell.
 func (r *run) changeFormats(ctx context.Context) error {
-	formats, votes := map[string]string{}, map[source.Span]map[string]bool{}
+	formats := map[string]string{}
+	votes := map[source.Span]map[string]bool{}
 	origin := func(c render.Rendering) source.Span {
 		return cmp.Or(c.Cell.Options(c.Output).Get("format"), &yamltree.Node{}).Span
 	}
@@ -106,20 +107,23 @@ func (r *run) setFormat(c render.Rendering, format string, origin source.Span, i
 	slug := matrix.Slug(img.Name, c.Cell.Values, c.Cell.Arch, format)
 	fmt.Fprintln(&r.out, diag.Clean(c.Output.File+": `outputs` has "+format+", so its slug is "+slug))
 	r.changeSlug(c.Output.Slug, slug).hasNewFormat = true
-	file, at := img.Path, r.editor(img.Name).Definition()
+	file := img.Path
+	at := r.editor(img.Name).Definition()
 	inLayer := !origin.IsZero() && slices.ContainsFunc(c.Cell.Layers, func(l *render.Layer) bool {
 		return l.File() == origin.File
 	})
 	if inPlace = inPlace && inLayer; inPlace {
 		file = origin.File.Path
 	} else if len(c.Cell.Values) > 0 {
-		file, at = fragmentForOutputs(c.Cell), nil
+		file = fragmentForOutputs(c.Cell)
+		at = nil
 	}
 	if file != img.Path {
 		at = nil
 	}
 	return r.set.Edit(file, func(root *yamltree.Node) *yamltree.Node {
-		outputs, old := yamledit.List(yamledit.Map("format", yamledit.String(format))), root.At(at).Get("outputs")
+		outputs := yamledit.List(yamledit.Map("format", yamledit.String(format)))
+		old := root.At(at).Get("outputs")
 		if inPlace {
 			outputs = yamledit.Transform(old, func(n *yamltree.Node) *yamltree.Node {
 				if n.Get("format") == nil {

@@ -79,7 +79,8 @@ func workspace(r *rand.Rand) map[string]string {
 	name, head := "img-${edition}", "matrix:\n  edition: [home, pro, lab]\n"
 	paths := strings.Fields("edition/home edition/pro edition/home+pro edition/pro,lab edition/!pro feature/f")
 	if r.IntN(3) > 0 {
-		name, head = name+"-${ring}", head+"  ring:\n    - fast\n    - slow\n"+pick(r, "",
+		name += "-${ring}"
+		head += "  ring:\n    - fast\n    - slow\n" + pick(r, "",
 			"selectors: { exclude: [{ edition: lab, ring: slow }] }\n",
 			"selectors:\n  include:\n    - { edition: [home, pro] }\n    - ring: fast\n")
 		paths = append(paths, "ring/fast", "edition+ring/pro+fast", "edition+ring/!home+slow")
@@ -137,7 +138,8 @@ func withInputs(r *rand.Rand, texts map[string]string) fstest.MapFS {
 		ships("../parts/logo", "../parts/common.yaml"), ships("../img/more.yaml", "../img/motd.txt"),
 		ships("../img/layouts/home.yaml", "disk.yaml"), "additionalDirs: [{ source: ../img/layouts }]"))
 	if r.IntN(4) == 0 {
-		texts["parts/more.yaml"], files["img/more.yaml"] = texts["img/more.yaml"], link("../parts/more.yaml")
+		texts["parts/more.yaml"] = texts["img/more.yaml"]
+		files["img/more.yaml"] = link("../parts/more.yaml")
 	}
 	for name, text := range texts {
 		if files[name] == nil {
@@ -156,14 +158,17 @@ func mutation(r *rand.Rand, config *yamltree.Node) func(*yamltree.Node) *yamltre
 	at = at[:len(at)-r.IntN(min(len(at), 2))]
 	value := yamledit.Value(pick(r, "new", "7", "vim", "a,b", `"${HOME}"`, `"$unset"`,
 		"[p, q]", "name: n\nid: i", "|\n a\n b\n", "{}"))
-	op, position := r.IntN(6), r.IntN(100)
+	op := r.IntN(6)
+	position := r.IntN(100)
 	return func(config *yamltree.Node) *yamltree.Node {
-		n, value := config.At(at), value
+		n := config.At(at)
+		value := value
 		switch {
 		case n == nil || strings.HasPrefix(at[0].Key, "locked"): // no fragment may override a forced value
 			return config
 		case slices.Contains(namesFiles, at[0].Key):
-			at, value := yamledit.Keys("iso"), yamledit.Value("additionalFiles: [{ source: ../img/motd.txt }]")
+			at := yamledit.Keys("iso")
+			value := yamledit.Value("additionalFiles: [{ source: ../img/motd.txt }]")
 			return yamledit.With(config, at, value)
 		case op == 0 && len(config.Entries) > 1:
 			value = nil

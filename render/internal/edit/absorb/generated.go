@@ -23,7 +23,8 @@ func (n *renaming) renameGenerated(ctx context.Context) error {
 	var named, unlisted []string
 	for i := range cells {
 		for _, name := range prove.Paths(&cells[i]) {
-			if named = append(named, name); !layout.Covers(cells[i].Cell.Image.Generated, name) {
+			named = append(named, name)
+			if !layout.Covers(cells[i].Cell.Image.Generated, name) {
 				unlisted = append(unlisted, name)
 			}
 		}
@@ -42,7 +43,9 @@ func (n *renaming) renameGenerated(ctx context.Context) error {
 				if k < 0 {
 					continue
 				}
-				list, item, change := root.Get("generated"), yamledit.String(forms[k]), "+"+forms[k]
+				list := root.Get("generated")
+				item := yamledit.String(forms[k])
+				change := "+" + forms[k]
 				if covers(old.Value, named) {
 					list = yamledit.WithItems(list, i+1, item)
 				} else {

@@ -77,7 +77,8 @@ func (g cellGuess) withCell(cell matrix.Cell) cellGuess {
 			g.distance++
 		}
 		if !slices.Contains(g.like.Cell.Image.Matrix[i].Values, p.Value) {
-			g.newValues, g.newLetters = g.newValues+1, g.newLetters+len(p.Value)
+			g.newValues++
+			g.newLetters += len(p.Value)
 		}
 	}
 	return g

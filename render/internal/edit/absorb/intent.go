@@ -21,7 +21,8 @@ func runWithRetries(ctx context.Context, set *changeset.Set, edit func(*run) err
 		if err != nil {
 			return nil, err
 		}
-		r.readOnlyFiles, r.keepsOutputs = maps.Clone(readOnly), isRetry
+		r.readOnlyFiles = maps.Clone(readOnly)
+		r.keepsOutputs = isRetry
 		err = edit(r)
 		r.now.w.Close()
 		if err == nil {
@@ -44,13 +45,16 @@ func runWithRetries(ctx context.Context, set *changeset.Set, edit func(*run) err
 func (r *run) goals() map[string]prove.Goal {
 	goals := map[string]prove.Goal{}
 	for _, c := range r.now.all {
-		slug, rec := c.Output.Slug, r.bySlug[c.Output.Slug]
+		slug := c.Output.Slug
+		rec := r.bySlug[c.Output.Slug]
 		var g prove.Goal
 		if !r.isNewCell(c.Cell) {
 			g.Was = r.oldSlugOf(slug)
 		}
 		if rec != nil {
-			g.Config, g.File, g.NewFormat = rec.want, rec.Path, rec.hasNewFormat
+			g.Config = rec.want
+			g.File = rec.Path
+			g.NewFormat = rec.hasNewFormat
 		}
 		if g.Was != slug || g.Config != nil {
 			goals[slug] = g
@@ -73,7 +77,8 @@ func (r *run) prove(ctx context.Context, in prove.Intent) (err error) {
 			}
 		}
 	}
-	in.Gone, in.Unused = r.removedSlugs(), unused
+	in.Gone = r.removedSlugs()
+	in.Unused = unused
 	r.notes, err = prove.Check(ctx, r.set, in)
 	return err
 }

@@ -29,7 +29,8 @@ type file struct {
 }
 
 func (s *trial) read(dir string) tree {
-	files, root := tree{}, os.DirFS(dir)
+	files := tree{}
+	root := os.DirFS(dir)
 	s.must(fs.WalkDir(root, ".", func(name string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() {
 			return err
@@ -48,7 +49,8 @@ func (s *trial) render() map[string]tree {
 	s.must(problems.Err())
 	bundles := map[string]tree{}
 	for _, c := range all.Configs {
-		o, out := s.options, s.TempDir()
+		o := s.options
+		out := s.TempDir()
 		o.Cells = engine.Words(c.Output.Slug)
 		_, problems := engine.Render(s.Context(), o, engine.RenderOptions{OutputDir: out})
 		s.must(problems.Err())
@@ -70,13 +72,15 @@ func (s *trial) judge(said string, sources tree, suffix string) {
 	}
 	for cell, bundle := range bundles {
 		was := s.bundles[filepath.Join(filepath.Dir(cell), old(filepath.Base(cell)))]
-		want, got := maps.Clone(was), maps.Clone(bundle)
+		want := maps.Clone(was)
+		got := maps.Clone(bundle)
 		for name, f := range bundle {
 			if !isConfig(name, f) {
 				continue
 			}
 			// Configs are compared as data, because keys may get another order.
-			path, data := filepath.Join(s.dir, name), yamledit.Value(old(f.Text))
+			path := filepath.Join(s.dir, name)
+			data := yamledit.Value(old(f.Text))
 			if !yamltree.Equal(data, s.want[filepath.Join(s.dir, old(name))]) {
 				s.Fatalf("%s has other data than wanted:\n%s", name, f.Text)
 			}
@@ -93,7 +97,8 @@ func (s *trial) judge(said string, sources tree, suffix string) {
 			s.Fatalf("the bundle of %s differs (-want +got):\n%s", cell, cmp.Diff(want, got))
 		}
 	}
-	s.want, s.bundles = export(s.T, s.dir), bundles
+	s.want = export(s.T, s.dir)
+	s.bundles = bundles
 }
 
 // causes are the documented causes of a refusal. holds gets the group of the pattern, and checks the workspace.
@@ -172,7 +177,8 @@ func (c *tally) check(t *testing.T) {
 	t.Helper()
 	const margin = 3
 	for command, percent := range map[string]int{"absorb": 15, "rename": 50, "remove": 15} {
-		all, counts := len(c.outcomes[command]), map[string]int{}
+		all := len(c.outcomes[command])
+		counts := map[string]int{}
 		for _, outcome := range c.outcomes[command] {
 			counts[outcome]++
 		}

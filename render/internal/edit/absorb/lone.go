@@ -57,7 +57,8 @@ func differInArch(c *record, other render.Rendering) bool {
 // loneConfig returns the config most similar to c, among the images that c may belong to and that have no axes and a
 // literal `fileName`.
 func (r *run) loneConfig(c *record) (lone render.Rendering, ok bool) {
-	content, best := items.ContentOf(c.want), -1.0
+	content := items.ContentOf(c.want)
+	best := -1.0
 	for _, o := range r.now.configs {
 		name := o.Cell.Image.Node().Get("fileName")
 		isLone := len(o.Cell.Values) == 0 && !name.IsNull() && !name.Has(yamltree.HasTemplate)
@@ -65,7 +66,8 @@ func (r *run) loneConfig(c *record) (lone render.Rendering, ok bool) {
 			continue
 		}
 		if similarity := content.Similarity(items.ContentOf(o.Config)); similarity > best {
-			lone, best = o, similarity
+			lone = o
+			best = similarity
 		}
 	}
 	return lone, best >= 0
@@ -74,7 +76,8 @@ func (r *run) loneConfig(c *record) (lone render.Rendering, ok bool) {
 // extendLoneImage lets an image whose only config is lone render the new config c. If lone was deleted,
 // `fileName` becomes c's name. Otherwise the image gets the axis `variant`, whose values are the file names.
 func (r *run) extendLoneImage(ctx context.Context, c *record, lone render.Rendering) error {
-	e, extension := r.editor(lone.Cell.Image.Name), path.Ext(lone.Output.File)
+	e := r.editor(lone.Cell.Image.Name)
+	extension := path.Ext(lone.Output.File)
 	named := func(def *yamltree.Node, name string) *yamltree.Node {
 		return yamledit.With(def, yamledit.Keys("fileName"), yamledit.String(strings.TrimSuffix(name, ".yaml")))
 	}

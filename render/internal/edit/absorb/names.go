@@ -33,7 +33,8 @@ func fileParam(img *render.Image) (param, extension string) {
 
 // fileNamePattern returns the name of a config with `${axis}` in place of the values of its cell.
 func fileNamePattern(c render.Rendering) string {
-	img, open := c.Cell.Image, slices.Clone(c.Cell.Values)
+	img := c.Cell.Image
+	open := slices.Clone(c.Cell.Values)
 	names := c.Names()
 	for i := range open {
 		open[i].Value = template.Ref(open[i].Axis)
@@ -59,7 +60,8 @@ func cellsForFileName(name string, like render.Rendering) []matrix.Cell {
 		return matchCells(fileNamePattern(like), name, like.Cell.Values)
 	}
 	// A param allows any file name. Look for axis values among its words, and also try the whole name as one value.
-	dir, values := like.Cell.Image.Dir, like.Cell.Values
+	dir := like.Cell.Image.Dir
+	values := like.Cell.Values
 	arch, words := importer.Arch(dir, layout.Stem(name))
 	_, pattern := importer.Arch(dir, layout.Stem(like.Output.File))
 	out := matchCells(fileNamePattern(like), name, values)

@@ -31,7 +31,8 @@ func TestProperty(t *testing.T) {
 			s := &trial{T: t, r: rand.New(rand.NewPCG(uint64(seed), 0)), dir: t.TempDir(), axis: "edition", count: count}
 			s.options.Workspace = engine.Word(s.dir)
 			s.must(os.CopyFS(s.dir, withInputs(s.r, workspace(s.r))))
-			s.want, s.bundles = export(t, s.dir), s.render()
+			s.want = export(t, s.dir)
+			s.bundles = s.render()
 			steps := []func(){func() { s.absorb("new0") }, func() { s.absorb("new1") }, s.rename, s.remove}
 			for _, i := range s.r.Perm(len(steps)) {
 				steps[i]()
@@ -119,7 +120,9 @@ func (s *trial) remove() {
 	if len(s.editions()) == 1 {
 		return
 	}
-	value, sources, old := pick(s.r, s.editions()...), s.read(s.dir), maps.Clone(s.want)
+	value := pick(s.r, s.editions()...)
+	sources := s.read(s.dir)
+	old := maps.Clone(s.want)
 	maps.DeleteFunc(s.want, func(name string, _ *yamltree.Node) bool { return editionOf(name) == value })
 	did, problems := engine.Remove(s.Context(), s.options, variant(s.axis+"="+value))
 	if s.refused("remove", sources, problems) {
@@ -154,13 +157,18 @@ func disturb(r *rand.Rand, configs map[string]*yamltree.Node, bundles map[string
 	all := slices.Sorted(maps.Keys(configs)) // that of the other image is the last
 	from := pick(r, all[:len(all)-1]...)
 	edition := editionOf(from)
-	adds, deletes, wholeEdition := r.IntN(3) == 0, r.IntN(3) == 0, r.IntN(2) == 0
+	adds := r.IntN(3) == 0
+	deletes := r.IntN(3) == 0
+	wholeEdition := r.IntN(2) == 0
 	for _, name := range all {
 		if name != from && (!wholeEdition || !strings.Contains(name, "img-"+edition)) {
 			continue
 		}
-		if to := strings.Replace(name, "img-"+edition, "img-"+value, 1); adds {
-			configs[to], bundles[to], named = configs[name], bundles[name], append(named, to)
+		to := strings.Replace(name, "img-"+edition, "img-"+value, 1)
+		if adds {
+			configs[to] = configs[name]
+			bundles[to] = bundles[name]
+			named = append(named, to)
 		}
 		if deletes {
 			delete(configs, name)
@@ -169,11 +177,13 @@ func disturb(r *rand.Rand, configs map[string]*yamltree.Node, bundles map[string
 	}
 	all = slices.Sorted(maps.Keys(configs))
 	for range r.IntN(4) {
-		first, word := pick(r, all...), pick(r, "none", "none", "img-", ".yaml", "-pro", "-fast", "some")
+		first := pick(r, all...)
+		word := pick(r, "none", "none", "img-", ".yaml", "-pro", "-fast", "some")
 		mutate := mutation(r, configs[first])
 		for _, name := range all {
 			if name == first || strings.Contains(filepath.Base(name), word) || word == "some" && r.IntN(2) == 0 {
-				configs[name], named = mutate(configs[name]), append(named, name)
+				configs[name] = mutate(configs[name])
+				named = append(named, name)
 			}
 		}
 	}

@@ -54,7 +54,8 @@ func (r *run) track(c *record) {
 // setSlug notes the slug that the cell of a record has now.
 func (r *run) setSlug(c *record, slug string) {
 	delete(r.bySlug, c.newSlug)
-	c.newSlug, r.bySlug[slug] = slug, c
+	c.newSlug = slug
+	r.bySlug[slug] = c
 }
 
 // changeSlug notes that the cell with the slug old has got another one, and returns its record.

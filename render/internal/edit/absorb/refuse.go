@@ -13,7 +13,9 @@ const exportFirst = "run `tailor export` first, or name the directory of the con
 // changed since the export.
 func (c *chooser) checkDeleted(d output.Drift) error {
 	c.Review.JudgeMissing([]string{d.Path})
-	f, past, now := c.file(d), c.manifest[d.Path], d.Config.Entry()
+	f := c.file(d)
+	past := c.manifest[d.Path]
+	now := d.Config.Entry()
 	isChanged := past.ConfigEntry != nil && past.SHA256 != now.SHA256 && past.Data != now.Data
 	if last := c.Review.FindingFor(d.Path).Last; last != nil {
 		isChanged = len(exported.DescribeChanges(last, d.Config.Text)) > 0

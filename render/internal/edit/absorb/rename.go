@@ -109,7 +109,8 @@ func (n *renaming) renameInSources(cells []bundle.Config, goals map[string]prove
 		changes := n.slugAfterRename(c.Rendering) != c.Output.Slug
 		for _, parent := range c.MadeFrom() {
 			if n.slugAfterRename(parent.Rendering) != parent.Output.Slug {
-				references[parent.At.Span], changes = parent.Cell.Image, true
+				references[parent.At.Span] = parent.Cell.Image
+				changes = true
 			}
 		}
 		if changes {

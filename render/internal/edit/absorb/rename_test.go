@@ -17,7 +17,8 @@ import (
 func TestRenameAndRemove(t *testing.T) {
 	t.Parallel()
 	for seed := range *cases / 3 {
-		r, dir := rand.New(rand.NewPCG(uint64(seed), 0)), t.TempDir()
+		r := rand.New(rand.NewPCG(uint64(seed), 0))
+		dir := t.TempDir()
 		files := fstest.MapFS{}
 		for name, text := range workspace(r) {
 			files[name] = &fstest.MapFile{Data: []byte(text)}
@@ -25,7 +26,8 @@ func TestRenameAndRemove(t *testing.T) {
 		if err := os.CopyFS(dir, files); err != nil {
 			t.Fatal(err)
 		}
-		want, value := export(t, dir), pick(r, "home", "pro", "lab")
+		want := export(t, dir)
+		value := pick(r, "home", "pro", "lab")
 		maps.DeleteFunc(want, func(name string, _ *yamltree.Node) bool { return strings.Contains(name, "img-"+value) })
 		must := func(_ *engine.Summary, problems engine.Diagnostics) {
 			if err := problems.Err(); err != nil {

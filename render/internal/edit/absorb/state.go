@@ -54,9 +54,11 @@ func renderState(ctx context.Context, set *changeset.Set) (*state, error) {
 
 func (s *state) add(plan *render.Plan) {
 	configs := slices.DeleteFunc(plan.Render(), func(r render.Rendering) bool { return r.Cell == nil })
-	s.configs, s.all = append(s.configs, configs...), slices.Concat(s.all, configs, plan.Conversions())
+	s.configs = append(s.configs, configs...)
+	s.all = slices.Concat(s.all, configs, plan.Conversions())
 	for _, r := range s.all {
-		s.bySlug[r.Output.Slug], s.byPath[r.Path()] = r, r
+		s.bySlug[r.Output.Slug] = r
+		s.byPath[r.Path()] = r
 	}
 }
 

@@ -18,7 +18,8 @@ import (
 // the changes are placed.
 func (r *run) dropUnmergeable(ctx context.Context) error {
 	for r.before.err == nil {
-		at, changed := firstMergeError(r.now.faults), false
+		at := firstMergeError(r.now.faults)
+		changed := false
 		if at.IsZero() {
 			break
 		}

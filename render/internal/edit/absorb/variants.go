@@ -51,12 +51,14 @@ func (r *run) printFor(c *record, format string, args ...any) {
 
 // removeDeletedCells removes the cells of the deleted configs of an image.
 func (r *run) removeDeletedCells(image string) error {
-	e, first := r.editor(image), r.toRemove[0]
+	e := r.editor(image)
+	first := r.toRemove[0]
 	var cells []matrix.Cell
 	distinct := map[string]bool{}
 	r.toRemove = slices.DeleteFunc(r.toRemove, func(c *record) bool {
 		if c.image == image {
-			cells, distinct[c.cell.String()] = append(cells, c.cell), true
+			cells = append(cells, c.cell)
+			distinct[c.cell.String()] = true
 			r.printFor(c, "removed the cell %s", cmp.Or(c.cell.String(), image))
 		}
 		return c.image == image
@@ -87,8 +89,10 @@ func (r *run) assignCell(ctx context.Context, c *record) error {
 	if err != nil {
 		return err
 	}
-	c.image, c.cell = g.like.Cell.Image.Name, g.cell
-	e, name := r.editor(c.image), matrix.Stem(c.image, c.cell)
+	c.image = g.like.Cell.Image.Name
+	c.cell = g.cell
+	e := r.editor(c.image)
+	name := matrix.Stem(c.image, c.cell)
 	outcome := renamed
 	switch axis := r.renamedAxis(g); {
 	case r.fateOf(c.image, c.cell) != kept: // a config of another format has got this cell
@@ -125,7 +129,8 @@ func (r *run) assignCell(ctx context.Context, c *record) error {
 // renamedAxis returns the index of the axis whose value a new config renames, or -1. The similar config must differ in
 // that new value alone, and all configs with the old value must be deleted.
 func (r *run) renamedAxis(g cellGuess) int {
-	img, old := g.like.Cell.Image, g.like.Cell.Values
+	img := g.like.Cell.Image
+	old := g.like.Cell.Values
 	for i, p := range g.cell {
 		stays := func(c matrix.Cell) bool { return c[i] == old[i] && r.deletedConfigOf(img.Name, c) == nil }
 		if g.renames && g.distance == 1 && p.Axis != matrix.ArchAxis &&
@@ -170,7 +175,8 @@ func (r *run) noteBase(c *record, like render.Rendering) {
 // under its old name.
 func (r *run) noteBuildChanges() {
 	for _, slug := range slices.Sorted(maps.Keys(r.bySlug)) {
-		c, now := r.bySlug[slug], r.now.bySlug[slug]
+		c := r.bySlug[slug]
+		now := r.now.bySlug[slug]
 		if c.renamedFrom == nil {
 			continue
 		}

@@ -36,7 +36,8 @@ func (a *addition) axis(ctx context.Context, img *render.Image) error {
 	if a.report.HasErrors() {
 		return nil
 	}
-	before, renewed := slugsOf(a.w, img), img
+	before := slugsOf(a.w, img)
+	renewed := img
 	if known {
 		renewed = nil
 	}

@@ -147,7 +147,8 @@ func (im *Import) warnOfIdlePatterns() {
 				pattern.Each(c.Root, func(_ yamltree.Path, n *yamltree.Node) { matches = matches || n.Kind == yamltree.List })
 			}
 		}
-		if arg := im.IgnoreOrder[i]; !matches {
+		arg := im.IgnoreOrder[i]
+		if !matches {
 			im.Report.Add(diag.Warn(render.CodeIdlePolicy, arg.Span, "no config has a list at `"+arg.Value+"`",
 				"write the path of a list, such as `os.packages.install`"))
 		}
@@ -166,7 +167,8 @@ func (im *Import) add(ctx context.Context, img *Image) (err error) {
 		}
 	}
 	for _, f := range img.Written {
-		name, text := path.Join(img.Dir, f.Path), []byte(f.Text)
+		name := path.Join(img.Dir, f.Path)
+		text := []byte(f.Text)
 		if there, _ := im.Set.Read(name); slices.Equal(there, im.Set.InStyle(text)) { // Create reports the error
 			continue
 		}
@@ -184,10 +186,13 @@ func (im *Import) add(ctx context.Context, img *Image) (err error) {
 
 // mixesFiles reports whether the included files of an image would lie among files of the user.
 func (im *Import) mixesFiles(img *Image) bool {
-	texts, dirs := map[string]string{}, map[string]bool{}
+	texts := map[string]string{}
+	dirs := map[string]bool{}
 	for _, f := range img.Written[1:] {
-		if name := im.onDisk(path.Join(img.Dir, f.Path)); f.Fragment == nil {
-			texts[name], dirs[filepath.Dir(name)] = f.Text, true
+		name := im.onDisk(path.Join(img.Dir, f.Path))
+		if f.Fragment == nil {
+			texts[name] = f.Text
+			dirs[filepath.Dir(name)] = true
 		}
 	}
 	for dir := range dirs {

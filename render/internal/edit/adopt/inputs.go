@@ -47,7 +47,8 @@ func (im *Import) copiedFiles(configs []importer.Config) map[string]string {
 func (im *Import) followPaths(img *Image) {
 	for i, c := range img.Configs {
 		chain := ic.Chain(c.FileName(), func(name string) *yamltree.Node {
-			dir, config := path.Dir(name), c.Root
+			dir := path.Dir(name)
+			config := c.Root
 			if name != c.FileName() {
 				config = parse(im.onDisk(path.Join(img.Dir, name)))
 			}

@@ -70,7 +70,8 @@ func (im *Import) useName(isTaken bool) {
 // files say most about a single one.
 func (im *Import) candidates(img *Image) []string {
 	telling := slices.DeleteFunc(strings.Split(img.Dir, "/"), isGeneric)
-	byDir, byFiles := nameOf(telling[max(0, len(telling)-2):]...), importer.NameOf(img.Configs, "")
+	byDir := nameOf(telling[max(0, len(telling)-2):]...)
+	byFiles := importer.NameOf(img.Configs, "")
 	names := []string{byDir, byFiles, nameOf(telling...)}
 	if len(im.Images) == 1 {
 		names[0], names[1] = byFiles, byDir

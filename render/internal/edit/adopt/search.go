@@ -26,7 +26,8 @@ import (
 func (im *Import) search(ctx context.Context) ([]importer.Config, error) {
 	work.Begin(ctx, "searching")
 	var all []importer.Config
-	named, seen := map[string]bool{}, map[string]bool{}
+	named := map[string]bool{}
+	seen := map[string]bool{}
 	for _, arg := range im.Paths {
 		if !isDir(arg.Value) {
 			named[im.inWorkspace(arg.Value)] = true
@@ -86,7 +87,8 @@ func (im *Import) config(arg render.Arg) []importer.Config {
 		im.Report.Add(diag.New(importer.CodeNotOne, arg.Span, "`"+arg.Value+"` is in another workspace",
 			"import it with a separate command"))
 	case configs[0].File != nil:
-		configs[0].File.Path, configs[0].Dir = name, path.Dir(name) // diagnostics have paths in the workspace
+		configs[0].File.Path = name // diagnostics have paths in the workspace
+		configs[0].Dir = path.Dir(name)
 		im.Report.Add(faults...)
 		return configs
 	}
@@ -157,10 +159,12 @@ func (im *Import) takes(name string) bool {
 	file := source.New(name, raw)
 	takes, why := judge(file)
 	if takes && file.IsGenerated() {
-		takes, why = false, "it is a generated file"
+		takes = false
+		why = "it is a generated file"
 	}
 	if takes && path.Ext(name) != ext {
-		takes, why = false, "its name must end with `"+ext+"` in lower case"
+		takes = false
+		why = "its name must end with `" + ext + "` in lower case"
 	}
 	if why != "" {
 		im.Skipped[name] = why
@@ -170,7 +174,8 @@ func (im *Import) takes(name string) bool {
 
 // judge reports whether a text is a config, and else why not if it looks like one.
 func judge(file *source.File) (isConfig bool, why string) {
-	sections, others := 0, 0
+	sections := 0
+	others := 0
 	for line := range strings.Lines(strings.ReplaceAll(file.Text, "\x00", "")) { // as in UTF-16, which Parse reports
 		if key, _, ok := strings.Cut(strings.ToValidUTF8(line, ""), ":"); ic.IsSection(key) {
 			sections++

@@ -29,10 +29,12 @@ type Addition struct {
 
 // AddCell adds a cell, its new values, and selectors so that no other cell appears.
 func (e Editor) AddCell(a Addition) error {
-	m, cell := slices.Clone(e.Image.Matrix), a.Cell
+	m := slices.Clone(e.Image.Matrix)
+	cell := a.Cell
 	err := e.EditDefinition(func(def *yamltree.Node) *yamltree.Node {
 		for i, p := range cell {
-			if at := yamledit.Keys("matrix", p.Axis); !slices.Contains(m[i].Values, p.Value) {
+			at := yamledit.Keys("matrix", p.Axis)
+			if !slices.Contains(m[i].Values, p.Value) {
 				def = yamledit.With(def, at, WithValues(def.At(at), p.Value))
 				m[i].Values = append(slices.Clip(m[i].Values), p.Value)
 			}

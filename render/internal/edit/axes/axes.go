@@ -100,7 +100,8 @@ func (e Editor) RemoveValue(axis, value string) error {
 
 // RemoveCells removes some cells, not all, with the values and the fragments that only they have.
 func (e Editor) RemoveCells(cells []matrix.Cell) error {
-	gone, values := among(cells), map[matrix.Pair]bool{}
+	gone := among(cells)
+	values := map[matrix.Pair]bool{}
 	for _, pair := range slices.Concat(cells...) {
 		values[pair] = true
 	}
@@ -115,7 +116,8 @@ func (e Editor) remove(gone func(matrix.Cell) bool, values map[matrix.Pair]bool)
 		a.Values = without(a.Values, func(v string) bool { return values[matrix.Pair{Axis: a.Name, Value: v}] })
 		return a
 	}
-	m, left := mapped(e.Image.Matrix, drop), without(e.Image.Cells, gone)
+	m := mapped(e.Image.Matrix, drop)
+	left := without(e.Image.Cells, gone)
 	moves := make([]move, len(e.Image.Fragments))
 	for i, f := range e.Image.Fragments {
 		moves[i] = move{fragment: f, to: mapped(pinsOf(f), drop)}

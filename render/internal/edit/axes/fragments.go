@@ -42,7 +42,8 @@ func (e Editor) renameFragments(rename func(matrix.Axis) matrix.Axis) error {
 // order. One whose path has nothing left to say is joined with the definition.
 func (e Editor) moveFragments(m matrix.Matrix, moves []move) error {
 	var conditions []string
-	groups, targets := map[string][]string{}, map[string]string{}
+	groups := map[string][]string{}
+	targets := map[string]string{}
 	for _, mv := range moves {
 		from := path.Join(e.Image.Dir, mv.fragment.Path)
 		var err error

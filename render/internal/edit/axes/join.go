@@ -109,13 +109,15 @@ func (j joiner) maps(a, b *yamltree.Node) *yamltree.Node {
 		return yamledit.List(n)
 	}
 	for _, e := range b.Entries {
-		name, old := e.Key.Name, a.Get(e.Key.Name)
+		name := e.Key.Name
+		old := a.Get(e.Key.Name)
 		switch {
 		case old == nil:
 			a = yamledit.WithEntry(a, len(a.Entries), e)
 			continue
 		case name == directives.KeyUse || name == directives.KeyInsert:
-			old, e.Value = asList(old), asList(e.Value)
+			old = asList(old)
+			e.Value = asList(e.Value)
 		case name == directives.KeyPrepend:
 			old, e.Value = e.Value, old
 		case name == directives.KeyMerge:

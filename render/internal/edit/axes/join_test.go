@@ -39,7 +39,9 @@ func TestJoin(t *testing.T) {
 			}
 			return out
 		}
-		base, first, second := yamledit.Value(tt[0]), yamledit.Value(tt[1]), yamledit.Value(tt[2])
+		base := yamledit.Value(tt[0])
+		first := yamledit.Value(tt[1])
+		second := yamledit.Value(tt[2])
 		if joined := axes.Join(first, second); !yamltree.Equal(merge(base, joined), merge(base, first, second)) {
 			t.Errorf("%q became %s", tt, yamltree.AppendJSON(nil, joined))
 		}

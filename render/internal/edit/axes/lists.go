@@ -105,7 +105,8 @@ func (j joiner) ontoItem(list *yamltree.Node, i int, n *yamltree.Node) *yamltree
 
 // merges joins the values of two `$merge`.
 func (j joiner) merges(a, b *yamltree.Node) *yamltree.Node {
-	key, list := a.Get("key"), a.Get("items")
+	key := a.Get("key")
+	list := a.Get("items")
 	if list == nil || !yamltree.Equal(key, b.Get("key")) || !yamltree.Equal(a.Get("index"), b.Get("index")) {
 		return b
 	}

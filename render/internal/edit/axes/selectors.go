@@ -47,7 +47,8 @@ func dropping(values map[matrix.Pair]bool) edit {
 // selecting returns a definition whose selectors leave exactly some cells of a matrix. Those that still serve stay.
 func selecting(def *yamltree.Node, m matrix.Matrix, cells []matrix.Cell) *yamltree.Node {
 	others := without(m.Cells(), among(cells))
-	include, exclude := def.Get("selectors").Get("include").List(), def.Get("selectors").Get("exclude").List()
+	include := def.Get("selectors").Get("include").List()
+	exclude := def.Get("selectors").Get("exclude").List()
 	if len(include) > 0 {
 		include = without(include, func(n *yamltree.Node) bool { return !slices.ContainsFunc(cells, matching(n)) })
 		for i, n := range slices.Backward(include) { // one that now only brings cells to exclude
@@ -85,7 +86,8 @@ func covering(selectors []*yamltree.Node, m matrix.Matrix, inside, outside []mat
 		if n == nil {
 			return nil // all cells need no selector
 		}
-		selectors, inside = append(selectors, yamledit.Inline(n)), without(inside, matching(n))
+		selectors = append(selectors, yamledit.Inline(n))
+		inside = without(inside, matching(n))
 	}
 	return selectors
 }

@@ -50,7 +50,8 @@ func (s *Set) MadeFrom(name, origin string) {
 // directory name.
 func (p *provenance) restrictLike(name string) {
 	if info, err := os.Stat(name); err == nil && view.Withheld(info.Mode()) != 0 {
-		p.withheld, p.privateOwner = p.withheld|view.Withheld(info.Mode()), view.OwnerOf(info)
+		p.withheld |= view.Withheld(info.Mode())
+		p.privateOwner = view.OwnerOf(info)
 	}
 }
 

@@ -157,7 +157,8 @@ func (s *Set) Copy(from, to string) error {
 		return err
 	}
 	twin := s.files[to]
-	twin.Mode, twin.Owner = cmp.Or(twin.Mode, c.Mode), cmp.Or(twin.Owner, c.Owner)
+	twin.Mode = cmp.Or(twin.Mode, c.Mode)
+	twin.Owner = cmp.Or(twin.Owner, c.Owner)
 	twin.provenance = c.provenance
 	twin.original = cmp.Or(c.original, from)
 	return nil
@@ -166,9 +167,11 @@ func (s *Set) Copy(from, to string) error {
 // Reset takes all changes out of the set.
 func (s *Set) Reset() {
 	for _, c := range s.files {
-		c.After, c.provenance = c.Before, provenance{}
+		c.After = c.Before
+		c.provenance = provenance{}
 		if c.Before == nil {
-			c.Mode, c.Owner = 0, nil
+			c.Mode = 0
+			c.Owner = nil
 		}
 	}
 }
@@ -257,7 +260,8 @@ func (s *Set) Open(ctx context.Context, report *diag.Report) (*render.Workspace,
 	files := map[string]*view.File{}
 	for _, c := range s.Changes() {
 		name := filepath.Join(s.place.Dir, c.Path)
-		if files[name] = nil; c.After != nil {
+		files[name] = nil
+		if c.After != nil {
 			files[name] = &view.File{Data: c.After, Mode: c.Mode}
 		}
 	}

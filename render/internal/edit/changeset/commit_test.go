@@ -50,7 +50,8 @@ func TestExposed(t *testing.T) {
 func TestUndoFails(t *testing.T) {
 	t.Parallel()
 	dir, set := prepare(t)
-	moved, left := filepath.Join(t.TempDir(), "moved"), len(set.Changes())
+	moved := filepath.Join(t.TempDir(), "moved")
+	left := len(set.Changes())
 	err := set.Commit(watched{t.Context(), func() error {
 		left--
 		if left > 0 {
@@ -70,11 +71,13 @@ func TestUndoFails(t *testing.T) {
 func TestRecoveredOwner(t *testing.T) {
 	t.Parallel()
 	dir, prepared := prepare(t)
-	want, name := view.Owner{User: 1234, Group: 5678}, filepath.Join(dir, "by-k", "a.yaml")
+	want := view.Owner{User: 1234, Group: 5678}
+	name := filepath.Join(dir, "by-k", "a.yaml")
 	if err := os.Chown(name, want.User, want.Group); err != nil {
 		t.Skip("only root can give a file away")
 	}
-	set, journal := changeset.New(prepared.Place()), filepath.Join(dir, changeset.Journal)
+	set := changeset.New(prepared.Place())
+	journal := filepath.Join(dir, changeset.Journal)
 	var text []byte
 	err := errors.Join(set.Delete("by-k/a.yaml"), set.Delete("image.yaml"),
 		set.Commit(watched{t.Context(), func() (err error) {
@@ -99,7 +102,8 @@ func TestRecoveredOwner(t *testing.T) {
 func TestJournalWithoutOwners(t *testing.T) {
 	t.Parallel()
 	const journal = `[{"path": "a", "before": "eA==", "after": ""}, {"path": "b", "before": null, "after": ""}]`
-	dir, want := t.TempDir(), view.Owner{User: 1234, Group: 5678}
+	dir := t.TempDir()
+	want := view.Owner{User: 1234, Group: 5678}
 	name := filepath.Join(dir, "a")
 	if errors.Join(os.WriteFile(name, nil, 0o600), os.Chown(name, want.User, want.Group)) != nil {
 		t.Skip("only root can give a file away")

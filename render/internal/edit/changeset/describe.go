@@ -9,17 +9,20 @@ import (
 
 // Summary returns a line for each file that changes. A new file with the content of a deleted one was moved.
 func (s *Set) Summary(indent string) string {
-	changes, created := s.Changes(), map[string][]int{}
+	changes := s.Changes()
+	created := map[string][]int{}
 	lines := make([]string, len(changes))
 	for i, c := range changes {
-		if lines[i] = "changed " + s.Shown(c.Path); c.Before == nil {
+		lines[i] = "changed " + s.Shown(c.Path)
+		if c.Before == nil {
 			lines[i] = "created " + s.Shown(c.Path)
 			created[string(c.After)] = append(created[string(c.After)], i)
 		}
 	}
 	for i, c := range changes {
 		if to := created[string(c.Before)]; c.After == nil && len(to) > 0 {
-			lines[i], lines[to[0]] = "moved   "+s.Shown(c.Path)+" → "+s.Shown(changes[to[0]].Path), ""
+			lines[i] = "moved   " + s.Shown(c.Path) + " → " + s.Shown(changes[to[0]].Path)
+			lines[to[0]] = ""
 			created[string(c.Before)] = to[1:]
 		} else if c.After == nil {
 			lines[i] = "deleted " + s.Shown(c.Path)

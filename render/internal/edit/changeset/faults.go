@@ -32,23 +32,32 @@ var (
 func (s *Set) Fault(name string, err error) *diag.Diagnostic {
 	shown := s.Shown(name)
 	cause := diag.Cause(err)
-	code, message := output.CodeWrite, "cannot write `"+shown+"`: "+cause
+	code := output.CodeWrite
+	message := "cannot write `" + shown + "`: " + cause
 	help := diag.WriteHelp(err) + "; nothing was written"
 	switch {
 	case errors.Is(err, yamledit.ErrUnsupportedForm):
-		code, help = CodeUneditable, "nothing was written; edit this file manually"
+		code = CodeUneditable
+		help = "nothing was written; edit this file manually"
 	case errors.Is(err, errJournal):
-		code, message, help = CodeUneditable, "`"+shown+"` is damaged", "check your sources, and remove this file"
+		code = CodeUneditable
+		message = "`" + shown + "` is damaged"
+		help = "check your sources, and remove this file"
 	case errors.Is(err, ErrLink):
-		code, message, help = CodeUneditable, "`"+shown+"` is a symbolic link", "edit the file that it points to"
+		code = CodeUneditable
+		message = "`" + shown + "` is a symbolic link"
+		help = "edit the file that it points to"
 	case errors.Is(err, ErrChanged):
-		code, message, help = CodeUneditable, "`"+shown+"` changed while tailor was running",
-			"nothing was written; run the command again"
+		code = CodeUneditable
+		message = "`" + shown + "` changed while tailor was running"
+		help = "nothing was written; run the command again"
 	case errors.Is(err, errNoDirectory):
-		code, message = CodeExists, "`"+shown+"` already exists, and is not a directory"
+		code = CodeExists
+		message = "`" + shown + "` already exists, and is not a directory"
 		help = "move it away, or choose another name or directory"
 	case errors.Is(err, fs.ErrExist):
-		code, message = CodeExists, "`"+shown+"` already exists"
+		code = CodeExists
+		message = "`" + shown + "` already exists"
 		help = "move it away, or choose another name or directory"
 		switch {
 		case path.Base(name) == layout.Workspace:

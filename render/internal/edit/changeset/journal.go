@@ -36,10 +36,12 @@ func (s *Set) Unfinished() (found []diag.Diagnostic) {
 			"a command that changes the sources was interrupted, or is still running",
 			"run that command again, or `tailor absorb`; both roll back the incomplete change first. To keep the files as "+
 				"they are, delete `"+s.Shown(Journal)+"`")
-		if p := progressOf(root, changes); err != nil {
+		p := progressOf(root, changes)
+		if err != nil {
 			d.Help = "this file is damaged: check your sources, and remove it"
 		} else if p.isHalfApplied() {
-			d.Severity, d.Notes = diag.Error, s.progressNotes(p)
+			d.Severity = diag.Error
+			d.Notes = s.progressNotes(p)
 		}
 		found = append(found, d)
 		return nil
@@ -89,7 +91,8 @@ func progressOf(root *os.Root, changes []Change) (p progress) {
 	for i, c := range changes {
 		switch {
 		case c.checkApplicable(root) == nil:
-			p.pending, p.unfinished = append(p.pending, c), true
+			p.pending = append(p.pending, c)
+			p.unfinished = true
 		case c.reversed().checkApplicable(root) == nil:
 			p.applied = append(p.applied, c)
 		default:

@@ -33,15 +33,18 @@ func (s *Set) OnDisk(d diag.Diagnostic) diag.Diagnostic {
 	first := d.Primary().Span
 	labels := make([]diag.Label, 0, len(d.Labels))
 	for _, l := range d.Labels {
-		l.Span, l.Via = s.spanOnDisk(l.Span), slices.Clone(l.Via)
+		l.Span = s.spanOnDisk(l.Span)
+		l.Via = slices.Clone(l.Via)
 		for i, site := range l.Via {
 			l.Via[i] = s.spanOnDisk(site)
 		}
-		if l.Via = slices.DeleteFunc(l.Via, source.Span.IsZero); !l.Span.IsZero() {
+		l.Via = slices.DeleteFunc(l.Via, source.Span.IsZero)
+		if !l.Span.IsZero() {
 			labels = append(labels, l)
 		}
 	}
-	if d.Labels = labels; len(labels) == 0 && !first.IsZero() {
+	d.Labels = labels
+	if len(labels) == 0 && !first.IsZero() {
 		name := s.place.Marker
 		if c := s.origin(first.File); c != nil {
 			name = c.Path

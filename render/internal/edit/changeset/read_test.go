@@ -14,7 +14,8 @@ import (
 func TestGuardInputs(t *testing.T) {
 	t.Parallel()
 	dir, prepared := prepare(t)
-	early, late := changeset.New(prepared.Place()), changeset.New(prepared.Place())
+	early := changeset.New(prepared.Place())
+	late := changeset.New(prepared.Place())
 	w, err := early.Open(t.Context(), nil)
 	if err != nil {
 		t.Fatal(err)

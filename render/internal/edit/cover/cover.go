@@ -37,7 +37,8 @@ func Fragments(m matrix.Matrix, some, all []matrix.Cell, lines int) []*fragments
 		} else {
 			out = append(out, byValue(m, when, covered)...)
 		}
-		inside, outside = rest, append(outside, covered...)
+		inside = rest
+		outside = append(outside, covered...)
 	}
 	slices.SortFunc(out, fragments.Compare)
 	return out
@@ -54,7 +55,8 @@ func byValue(m matrix.Matrix, when matrix.Selector, cells []matrix.Cell) []*frag
 	var out []*fragments.Fragment
 	seen := map[string]bool{}
 	for _, c := range cells {
-		one, values := make(matrix.Selector, len(when)), make(matrix.Cell, len(when))
+		one := make(matrix.Selector, len(when))
+		values := make(matrix.Cell, len(when))
 		for i, axis := range when {
 			values[i].Value, _ = c.Value(axis.Name)
 			one[i] = matrix.Axis{Name: axis.Name, Values: []string{values[i].Value}}

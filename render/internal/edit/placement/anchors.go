@@ -35,7 +35,8 @@ func (d *Draft) withAnchors(g *group, ch *change) []edit {
 // reanchored returns the trees of e, plus those of the later layers whose `$insert` anchors must be updated for it. If
 // an anchor is removed, side is the preferred form of the new one: "after" or "before".
 func (d *Draft) reanchored(g *group, e edit, side string) map[string]*yamltree.Node {
-	trees, seen := maps.Clone(e.trees), map[*yamltree.Node]bool{}
+	trees := maps.Clone(e.trees)
+	seen := map[*yamltree.Node]bool{}
 	for ch := range g.eachPending {
 		a := anchoring{change: ch, side: side, item: ch.at}
 		for len(a.item) > 0 && last(a.item).Index < 0 {
@@ -52,7 +53,8 @@ func (d *Draft) reanchored(g *group, e edit, side string) map[string]*yamltree.N
 			if old == nil || seen[old] || s.depth < len(a.item)-1 || s.file == e.main || !inherits {
 				continue
 			}
-			seen[old], a.later = true, sites[i:]
+			seen[old] = true
+			a.later = sites[i:]
 			trees[s.file] = yamledit.Replace(cmp.Or(trees[s.file], d.Tree(s.file)), old,
 				a.updateAll(s.key(directives.KeyInsert)))
 			if trees[s.file] == d.Tree(s.file) {
@@ -75,9 +77,11 @@ type anchoring struct {
 
 // updateAll returns the new value of an `$insert`.
 func (a anchoring) updateAll(s site) *yamltree.Node {
-	old, now := make([]*yamltree.Node, 0, len(s.node.Items)), make([]*yamltree.Node, 0, len(s.node.Items))
+	old := make([]*yamltree.Node, 0, len(s.node.Items))
+	now := make([]*yamltree.Node, 0, len(s.node.Items))
 	for _, one := range s.items() {
-		old, now = append(old, one.node), append(now, a.updateOne(one.node)...)
+		old = append(old, one.node)
+		now = append(now, a.updateOne(one.node)...)
 	}
 	switch {
 	case slices.Equal(old, now):
@@ -93,7 +97,8 @@ func (a anchoring) updateAll(s site) *yamltree.Node {
 // updateOne returns what replaces n, which is one entry of an `$insert`: an anchor with its items. A new item can split
 // it in two.
 func (a anchoring) updateOne(n *yamltree.Node) []*yamltree.Node {
-	i, named := last(a.item).Index, directives.Anchors(n)[0]
+	i := last(a.item).Index
+	named := directives.Anchors(n)[0]
 	found := directives.NewFinder(a.list).Find(named)
 	switch {
 	case len(found) != 1:
@@ -135,7 +140,8 @@ func (a anchoring) anchorAtNeighbor(n *yamltree.Node) *yamltree.Node {
 // splitAtNewItem updates the insert n, whose anchor is a.list[index], for an added item. The items that the new one
 // separates from that anchor get the new item as their anchor.
 func (a anchoring) splitAtNewItem(n *yamltree.Node, index int) []*yamltree.Node {
-	at, items := last(a.item).Index, n.Get("items")
+	at := last(a.item).Index
+	items := n.Get("items")
 	var near, far []*yamltree.Node
 	for _, item := range items.List() {
 		i := slices.IndexFunc(a.list, func(n *yamltree.Node) bool { return n.Span == item.Span })

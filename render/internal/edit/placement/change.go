@@ -50,7 +50,8 @@ func (c *Cell) compare(config *yamltree.Node) []*change {
 }
 
 func (k *comparison) add(ch change) {
-	ch.cell, ch.key = k.cell, k.cell.Cell.Image.Name+" "+ch.name+"\x00"+items.DataKey(ch.goal)
+	ch.cell = k.cell
+	ch.key = k.cell.Cell.Image.Name + " " + ch.name + "\x00" + items.DataKey(ch.goal)
 	if ch.isItem() {
 		ch.key += items.DataKey(ch.old)
 	}
@@ -85,7 +86,8 @@ func identical(a, b *yamltree.Node) bool {
 // diffLists compares the paired items that keep their order. All others, including moved ones, become additions and
 // removals.
 func (k *comparison) diffLists(p position, old, now []*yamltree.Node) {
-	matches, moved := items.PairInPlace(old, now), map[*yamltree.Node]bool{}
+	matches := items.PairInPlace(old, now)
+	moved := map[*yamltree.Node]bool{}
 	for _, m := range matches {
 		if m.Moved {
 			moved[old[m.Old]] = true

@@ -65,7 +65,8 @@ func (d *Draft) addComment(c *Cell, n commentedValue) (editRecord, []string) {
 		}
 	}
 	// The old lines of the same comment are written again, so that all have the order of the config.
-	if kept := f.comments()[m.at].Without(func(line string) bool { return !n.Has(line) }); len(comment.Above) > 0 {
+	if len(comment.Above) > 0 {
+		kept := f.comments()[m.at].Without(func(line string) bool { return !n.Has(line) })
 		f.dropped[m.at] = f.dropped[m.at].Plus(yamledit.Comment{Above: kept.Above})
 		comment.Above = n.Without(func(line string) bool { return !comment.Has(line) && !kept.Has(line) }).Above
 	}
@@ -116,7 +117,8 @@ func (d *Draft) dropComments(c *Cell, notes []commentedValue, report func(string
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(d.files)) {
-		if f := d.files[name]; slices.Contains(d.users[name], c) {
+		if slices.Contains(d.users[name], c) {
+			f := d.files[name]
 			drop(name, f.headerSpan(), all)
 			for _, at := range f.deletedSpans() {
 				drop(name, at, yamledit.Comment{})
@@ -183,7 +185,8 @@ func (d *Draft) commentTarget(c *Cell, at yamltree.Path) editRecord {
 			score += 4 // it was reworded
 		}
 		if score > best && len(s.at) > 0 && !d.isReadOnly(s.file) {
-			home, best = editRecord{file: s.file, at: s.node.Span}, score
+			home = editRecord{file: s.file, at: s.node.Span}
+			best = score
 		}
 	}
 	return home

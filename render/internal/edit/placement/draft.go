@@ -93,11 +93,14 @@ func Open(set *changeset.Set, w *render.Workspace, goals []Goal, readOnly map[st
 	}
 	for _, g := range goals {
 		c := &Cell{Goal: g, image: images[g.Cell.Image]}
-		d.Cells, c.image.cells = append(d.Cells, c), append(c.image.cells, c)
+		d.Cells = append(d.Cells, c)
+		c.image.cells = append(c.image.cells, c)
 		used := append(make([]string, 0, 1+len(g.Cell.Layers)), w.Marker())
 		for _, from := range g.Cell.Layers {
 			l := c.image.byPath[from.File().Path]
-			c.Layers, l.Cells, used = append(c.Layers, l), append(l.Cells, c), append(used, from.Sources(c.image.Image)...)
+			c.Layers = append(c.Layers, l)
+			l.Cells = append(l.Cells, c)
+			used = append(used, from.Sources(c.image.Image)...)
 		}
 		slices.Sort(used)
 		for _, name := range slices.Compact(used) {
@@ -128,7 +131,8 @@ func (img *image) addLayer(f *fragments.Fragment) *Layer {
 			break
 		}
 	}
-	img.Layers, img.byPath[l.File] = append(img.Layers, l), l
+	img.Layers = append(img.Layers, l)
+	img.byPath[l.File] = l
 	return l
 }
 
@@ -153,7 +157,9 @@ func (d *Draft) LayerFor(of *Cell, f *fragments.Fragment) *Layer {
 		l := other.addLayer(f)
 		for _, c := range other.cells {
 			if f.Matches(c.Cell.Values) {
-				c.Layers, l.Cells, d.users[l.File] = append(c.Layers, l), append(l.Cells, c), append(d.users[l.File], c)
+				c.Layers = append(c.Layers, l)
+				l.Cells = append(l.Cells, c)
+				d.users[l.File] = append(d.users[l.File], c)
 				slices.SortFunc(c.Layers[1:], func(a, b *Layer) int { return fragments.Compare(a.Fragment, b.Fragment) })
 			}
 		}
@@ -216,11 +222,13 @@ func encodedLike(file []byte, text string) []byte {
 // file affects.
 func symlinkedFiles(w *render.Workspace) func(name string) bool {
 	files, dirs, _ := w.Inputs()
-	first, linked := map[string]string{}, map[string]bool{}
+	first := map[string]string{}
+	linked := map[string]bool{}
 	for _, name := range append(files, dirs...) {
 		target := render.WithoutLinks(filepath.Join(w.Dir(), name))
 		if other, ok := first[target]; ok {
-			linked[name], linked[other] = true, true
+			linked[name] = true
+			linked[other] = true
 		}
 		first[target] = name
 	}

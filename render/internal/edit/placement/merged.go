@@ -45,7 +45,8 @@ func (d *Draft) evaluate(c *Cell, subset []*Layer, trees Trees) *mergedCell {
 		root := cmp.Or(trees[l.File], d.Tree(l.File)).At(l.At)
 		// an edit may change what it includes
 		if l.prepared == nil || l.preparedFrom != root || len(l.prepared.Includes) > 0 {
-			l.prepared, l.preparedFrom = c.Cell.TrialLayer(root, l.rank, &includer), root
+			l.prepared = c.Cell.TrialLayer(root, l.rank, &includer)
+			l.preparedFrom = root
 		}
 		layers[i] = l.prepared
 	}
@@ -55,7 +56,8 @@ func (d *Draft) evaluate(c *Cell, subset []*Layer, trees Trees) *mergedCell {
 		params = cmp.Or(trees[d.w.Marker()], d.Tree(d.w.Marker())).Get("params")
 	}
 	r, v.raw, v.faults = c.Trial(layers, params)
-	v.config, v.names = r.Config, r.Names()
+	v.config = r.Config
+	v.names = r.Names()
 	v.setup = [...]*yamltree.Node{
 		yamledit.String(r.Output.File), yamledit.String(r.Output.ImageName),
 		r.Base, r.Cell.Options(r.Output), r.RPMSources, r.ExtraDependencies, r.ExtraParams,

@@ -55,13 +55,15 @@ func (d *Draft) paramAssignments(ch *change) []assignment {
 // or nil.
 func (d *Draft) solveTemplate(v *mergedCell, partParams *yamltree.Node, goal assignment) []assignment {
 	var out []assignment
-	now, pieces := goal.value, splitTemplate(goal.node, v, partParams)
+	now := goal.value
+	pieces := splitTemplate(goal.node, v, partParams)
 	for i, p := range pieces {
 		rest, starts := strings.CutPrefix(now.Value, joinPieces(pieces[:i]))
 		text, ends := strings.CutSuffix(rest, joinPieces(pieces[i+1:]))
 		inner := assignment{d.origin(v.names.Params.Get(p.name)), p.name, now}
 		if n := partParams.Get(p.name); n != nil {
-			inner.site, inner.param = d.origin(n), ""
+			inner.site = d.origin(n)
+			inner.param = ""
 		}
 		if inner.node == nil || !starts || !ends || now.Kind != yamltree.Scalar || v.faults > 0 {
 			continue
@@ -119,17 +121,22 @@ func splitTemplate(n *yamltree.Node, v *mergedCell, partParams *yamltree.Node) (
 // if none does: `box-${edition}` and "hub-pro" give `hub-${edition}`. A name must not become part of another word.
 func keepNames(old []piece, now *yamltree.Node) *yamltree.Node {
 	var text strings.Builder
-	done, hasName, oldEnd := 0, false, 0
+	done := 0
+	hasName := false
+	oldEnd := 0
 	for i, start := range locatePieces(old, now.Value) {
 		p := old[i]
-		if oldEnd += len(p.text); p.name == "" || start < 0 {
+		oldEnd += len(p.text)
+		if p.name == "" || start < 0 {
 			continue
 		}
 		end := start + len(p.text)
-		was, is := adjoiningText(joinPieces(old), oldEnd-len(p.text), oldEnd), adjoiningText(now.Value, start, end)
+		was := adjoiningText(joinPieces(old), oldEnd-len(p.text), oldEnd)
+		is := adjoiningText(now.Value, start, end)
 		if (is[0] == "" || is[0] == was[0]) && (is[1] == "" || is[1] == was[1]) {
 			text.WriteString(template.Escape(now.Value[done:start]) + template.Ref(p.name))
-			done, hasName = end, true
+			done = end
+			hasName = true
 		}
 	}
 	if now.Kind != yamltree.Scalar || !hasName {
@@ -144,12 +151,14 @@ func locatePieces(pieces []piece, text string) []int {
 	starts := slices.Repeat([]int{-1}, len(pieces))
 	for n := len(pieces); n > 0 && strings.HasSuffix(text, pieces[n-1].text); n-- {
 		text = strings.TrimSuffix(text, pieces[n-1].text)
-		starts[n-1], pieces = len(text), pieces[:n-1]
+		starts[n-1] = len(text)
+		pieces = pieces[:n-1]
 	}
 	done := 0
 	for i, p := range pieces {
 		if before, after, ok := strings.Cut(text[done:], p.text); ok && (before == "" || !strings.Contains(after, p.text)) {
-			starts[i], done = done+len(before), len(text)-len(after)
+			starts[i] = done + len(before)
+			done = len(text) - len(after)
 		}
 	}
 	return starts
@@ -164,12 +173,13 @@ func adjoiningText(text string, start, end int) [2]string {
 	}
 	left := text[len(strings.TrimRightFunc(text[:start], isAlnum)):start]
 	right := text[end : len(text)-len(strings.TrimLeftFunc(text[end:], isAlnum))]
-	if value := text[start:end]; isDot(start - 1) {
+	value := text[start:end]
+	if isDot(start - 1) {
 		left = "."
 	} else if strings.TrimLeftFunc(value, isAlnum) == value {
 		left = ""
 	}
-	if value := text[start:end]; isDot(end) {
+	if isDot(end) {
 		right = "."
 	} else if strings.TrimRightFunc(value, isAlnum) == value {
 		right = ""

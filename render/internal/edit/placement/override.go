@@ -59,7 +59,8 @@ func (ch *change) widenToUnnamedItem() *change {
 	view := ch.cell.merged
 	for i, step := range parent(ch.at) {
 		if step.Index >= 0 && ch.at[0].Key != ic.LayoutKey && spell.IDOf(view.raw.At(ch.at[:i]).Items, step.Index) == nil {
-			at, wanted := ch.at[:i+1], ch.wanted[:i+1]
+			at := ch.at[:i+1]
+			wanted := ch.wanted[:i+1]
 			return &change{
 				position: position{at, wanted, ch.name}, cell: ch.cell, old: view.config.At(at), goal: ch.cell.Want.At(wanted),
 			}
@@ -88,12 +89,14 @@ func (ch *change) contributions(value *yamltree.Node) []*yamltree.Node {
 	case !ch.isItem():
 		return []*yamltree.Node{value, spell.Directive(directives.KeySet, value)}
 	}
-	list, i := ch.cell.merged.raw.At(parent(ch.at)).Items, last(ch.at).Index
+	list := ch.cell.merged.raw.At(parent(ch.at)).Items
+	i := last(ch.at).Index
 	var out []*yamltree.Node
 	var removal *yamltree.Node
 	before, after := i-ch.slack-1, i
 	if ch.old != nil {
-		removal, after = yamledit.Map(directives.KeyRemove, yamledit.List(spell.Anchor(list, i))), i+1
+		removal = yamledit.Map(directives.KeyRemove, yamledit.List(spell.Anchor(list, i)))
+		after = i + 1
 	}
 	if value == nil {
 		return append(out, removal)
@@ -132,7 +135,8 @@ func (ch *change) wrapInPath(at yamltree.Path, n *yamltree.Node) *yamltree.Node 
 	}
 	by := yamledit.Map("index", yamledit.Value(strconv.Itoa(step.Index)))
 	if id := spell.IDOf(ch.cell.merged.raw.At(parent(at)).Items, step.Index); id != nil && n.Get(id.Keys()[0]) == nil {
-		by, n = yamledit.Map("key", yamledit.String(id.Keys()[0])), yamledit.WithEntry(n, 0, id.Entries[0])
+		by = yamledit.Map("key", yamledit.String(id.Keys()[0]))
+		n = yamledit.WithEntry(n, 0, id.Entries[0])
 	}
 	return ch.wrapInPath(parent(at),
 		yamledit.Map(directives.KeyMerge, yamledit.With(by, yamledit.Keys("items"), yamledit.List(n))))
@@ -143,7 +147,8 @@ func (ch *change) wrapInPath(at yamltree.Path, n *yamltree.Node) *yamltree.Node 
 func (d *Draft) replacements(ch *change, l *Layer) []edit {
 	out := d.demoteFeatureValue(ch, l)
 	for depth := len(ch.at); depth >= 0; depth-- {
-		at, want := ch.at[:depth], ch.cell.Want.At(ch.wanted[:depth])
+		at := ch.at[:depth]
+		want := ch.cell.Want.At(ch.wanted[:depth])
 		if want == nil || depth > 0 && last(at).Index >= 0 {
 			continue
 		}

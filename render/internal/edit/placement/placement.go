@@ -156,7 +156,8 @@ func (d *Draft) groups() []*group {
 			g := d.byKey[ch.key]
 			if g == nil {
 				g = &group{first: ch}
-				d.byKey[ch.key], out = g, append(out, g)
+				d.byKey[ch.key] = g
+				out = append(out, g)
 			}
 			g.add(c)
 		}
@@ -178,7 +179,8 @@ func (g *group) eachPending(yield func(*change) bool) {
 
 // report describes the groups that were placed. The files are written by now.
 func (d *Draft) report(groups []*group) []Placed {
-	written, isChanged := map[string]*yamltree.Node{}, map[string]bool{}
+	written := map[string]*yamltree.Node{}
+	isChanged := map[string]bool{}
 	for _, c := range d.set.Changes() {
 		isChanged[c.Path] = true
 	}
@@ -203,7 +205,8 @@ func (d *Draft) report(groups []*group) []Placed {
 				place.Line = lineOf(written[m.file], at)
 			}
 			if !seen[place] && isChanged[m.file] {
-				seen[place], p.Places = true, append(p.Places, place)
+				seen[place] = true
+				p.Places = append(p.Places, place)
 			}
 		}
 		if len(p.Places) > 0 || g.first != nil && len(g.records) > 0 {

@@ -58,10 +58,13 @@ func (d *Draft) runAfter(first *change, g *group) []*change {
 // withRun returns root with the items of run inserted after the list item whose span is after; for removals, that list
 // is a `$remove`. If root has no such item, it deletes the items of run from the lists of root.
 func withRun(root *yamltree.Node, after source.Span, run []*change) *yamltree.Node {
-	values, gone := make([]*yamltree.Node, len(run)), map[source.Span]bool{}
+	values := make([]*yamltree.Node, len(run))
+	gone := map[source.Span]bool{}
 	for i, ch := range run {
-		if values[i] = ch.sourceValue(); ch.goal == nil {
-			values[i], gone[ch.old.Span] = spell.Anchor(ch.cell.merged.raw.At(parent(ch.at)).Items, last(ch.at).Index), true
+		values[i] = ch.sourceValue()
+		if ch.goal == nil {
+			values[i] = spell.Anchor(ch.cell.merged.raw.At(parent(ch.at)).Items, last(ch.at).Index)
+			gone[ch.old.Span] = true
 		}
 	}
 	if at, _ := yamledit.PathOf(root, after); len(at) > 0 && last(at).Index >= 0 {

@@ -30,7 +30,8 @@ type Step struct {
 // Apply applies s, and reports whether it did. It refuses a step that adds an error, edits a file that is off limits,
 // or changes a config that must not change.
 func (d *Draft) Apply(s Step) bool {
-	e, g := edit{trees: s.Trees}, &group{cells: s.Cells, label: s.Says}
+	e := edit{trees: s.Trees}
+	g := &group{cells: s.Cells, label: s.Says}
 	for _, name := range slices.Sorted(maps.Keys(s.Trees)) {
 		if s.Trees[name] != d.Tree(name) {
 			g.records = append(g.records, editRecord{file: name, at: s.At})
@@ -43,7 +44,8 @@ func (d *Draft) Apply(s Step) bool {
 	if outcomes == nil {
 		return false
 	}
-	if first := s.Cells[0]; s.Says != "" {
+	first := s.Cells[0]
+	if s.Says != "" {
 		d.done = append(d.done, g)
 	} else if s.Changes {
 		for _, ch := range subtractChanges(first.changes, outcomes[first].changes) {

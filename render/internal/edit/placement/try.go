@@ -58,7 +58,8 @@ func (d *Draft) simulateAll(g *group, e edit, serveAll bool) map[*Cell]outcome {
 	served := 0
 	for _, inGroup := range []bool{false, true} { // most edits fail at the first cell that must not change
 		for name := range e.trees {
-			users, f := d.users[name], d.files[name]
+			users := d.users[name]
+			f := d.files[name]
 			for range users {
 				c := users[f.nextUser%len(users)]
 				f.nextUser++
@@ -70,7 +71,8 @@ func (d *Draft) simulateAll(g *group, e edit, serveAll bool) map[*Cell]outcome {
 					f.nextUser--
 					return nil
 				}
-				if out[c] = o; inGroup && o.closer {
+				out[c] = o
+				if inGroup && o.closer {
 					served++
 				}
 			}
@@ -85,7 +87,8 @@ func (d *Draft) simulateAll(g *group, e edit, serveAll bool) map[*Cell]outcome {
 // simulate merges c with e applied. ok is false if e adds a fault, changes the setup of c, or changes its config
 // without bringing it closer to the goal. ch is the change that e is meant to make in c, or nil.
 func (d *Draft) simulate(c *Cell, ch *change, e edit) (_ outcome, ok bool) {
-	old, v := d.mergedOf(c), d.evaluate(c, c.Layers, e.trees)
+	old := d.mergedOf(c)
+	v := d.evaluate(c, c.Layers, e.trees)
 	switch {
 	case v.faults > old.faults || !slices.EqualFunc(v.setup[:], old.setup[:], identical):
 		return outcome{}, false
@@ -131,14 +134,17 @@ func (d *Draft) accept(g *group, e edit, outcomes map[*Cell]outcome) {
 				if e.isRun && ch.goal != nil {
 					m.at = ch.sourceValue().Span
 				}
-				if c.records = append(c.records, m); d.byKey[ch.key] != nil {
+				c.records = append(c.records, m)
+				if d.byKey[ch.key] != nil {
 					d.byKey[ch.key].records = append(d.byKey[ch.key].records, m)
 				}
 			}
 		}
 	}
 	for c, o := range outcomes {
-		if c.merged, c.changes = o.merged, o.changes; o.closer {
+		c.merged = o.merged
+		c.changes = o.changes
+		if o.closer {
 			delete(g.pending, c)
 		}
 	}

@@ -141,7 +141,8 @@ func (p *proof) refuseCell(s *snapshot, c *bundle.Config, verb string) {
 // noteAffected adds a note for each changed file that other cells read.
 func (p *proof) noteAffected() {
 	for _, name := range slices.Sorted(maps.Keys(p.affected)) {
-		slugs, verb := slices.Compact(p.affected[name]), "reads"
+		slugs := slices.Compact(p.affected[name])
+		verb := "reads"
 		if len(slugs) > 1 {
 			verb = "read"
 		}

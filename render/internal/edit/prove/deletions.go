@@ -24,7 +24,10 @@ func (p *proof) deleteUnused(ctx context.Context) (err error) {
 	if len(unused) == 0 {
 		return nil
 	}
-	kept, readers, ignored, deletes := p.after.commentSet(), p.remainingInputs(), p.unrecoverableFiles(ctx, unused), false
+	kept := p.after.commentSet()
+	readers := p.remainingInputs()
+	ignored := p.unrecoverableFiles(ctx, unused)
+	deletes := false
 	for _, name := range unused {
 		switch why := p.reasonToKeep(name, readers, kept, ignored); {
 		case why != "":
@@ -48,7 +51,9 @@ func (p *proof) deleteUnused(ctx context.Context) (err error) {
 // are inputs of an image, kept the comments that remain in the sources, and ignored the files that git ignores.
 func (p *proof) reasonToKeep(name string, readers, kept, ignored map[string]bool) string {
 	text, _ := p.set.Read(name) // the workspace has read it
-	switch own, unseen := p.set.Absolute(name), p.unseenReader(name); {
+	own := p.set.Absolute(name)
+	unseen := p.unseenReader(name)
+	switch {
 	case readers[own]:
 		return "it is an input of an image"
 	case own != render.WithoutLinks(own):
@@ -83,7 +88,8 @@ func (p *proof) unrecoverableFiles(ctx context.Context, names []string) map[stri
 // a script skips a file while it is included, so a file is left out if it only starts to match such a pattern in an
 // unchanged cell.
 func (p *proof) remainingInputs() map[string]bool {
-	isRead, wasRead := p.after.inputs(), p.before.inputs()
+	isRead := p.after.inputs()
+	wasRead := p.before.inputs()
 	for slug, now := range p.after.bySlug {
 		if _, isMeant := p.Goals[slug]; isMeant || p.before.bySlug[slug] == nil {
 			continue

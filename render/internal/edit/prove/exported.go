@@ -53,7 +53,8 @@ func (s *snapshot) exportedConfigs() (_ map[string]*bundle.Config, clash *diag.D
 	if s.w.Settings.ExportDir == "" {
 		return nil, nil
 	}
-	all, dir := map[string]*bundle.Config{}, relpath.Resolve(s.w.Dir(), s.w.Settings.ExportDir)
+	all := map[string]*bundle.Config{}
+	dir := relpath.Resolve(s.w.Dir(), s.w.Settings.ExportDir)
 	images := s.w.Settings.ExportImages
 	for i, c := range s.Configs {
 		if images == nil || slices.ContainsFunc(images, func(a render.Arg) bool { return a.Value == c.Cell.Image.Name }) {

@@ -99,7 +99,10 @@ func (p *proof) isBaseCell(c bundle.InputChange) bool {
 // checkBaseCell handles a base config that another cell renders. Except in an Import, it must not replace a plain file
 // that has other data.
 func (p *proof) checkBaseCell(c inputDiff) {
-	switch name, was, now := c.name, c.was, c.now; {
+	name := c.name
+	was := c.was
+	now := c.now
+	switch {
 	case c.Old == nil || c.New == nil:
 		p.markIfUnintended(now, name)
 	case c.Old.Config == nil && p.Kind != Import &&
@@ -204,7 +207,8 @@ func (p *proof) markIfUnintended(c *bundle.Config, input string) {
 // exempt, because every edit changes them: an image that ships them is only marked as affected. isNamed says that c
 // refers to a deleted file by name, which is refused for those too.
 func (p *proof) checkWriteToInput(c *bundle.Config, written changeset.Change, isNamed bool) {
-	verb, help := "change", helpEditByHand
+	verb := "change"
+	help := helpEditByHand
 	switch {
 	case p.after.isDefinition[written.Path] || p.before.isDefinition[written.Path] && !isNamed:
 		p.markIfUnintended(c, written.Path)
@@ -212,7 +216,8 @@ func (p *proof) checkWriteToInput(c *bundle.Config, written changeset.Change, is
 	case written.After == nil:
 		verb = "delete"
 	case written.Before == nil:
-		verb, help = "create", "if that image should use the file, first create it as a copy of the file that it replaces"
+		verb = "create"
+		help = "if that image should use the file, first create it as a copy of the file that it replaces"
 	}
 	p.refuse(unproved("this would "+verb+" `"+p.set.Shown(written.Path)+"`, an input of `"+c.Output.Slug+"`", help),
 		written.Path)

@@ -120,7 +120,8 @@ func (p *proof) checkSparse() {
 	partial := map[string]string{} // a hidden fragment, by the directory of its image
 	for _, name := range p.hidden {
 		if layout.IsFragment(name) {
-			layers, partial[layout.ImageDir(name)] = append(layers, name), name
+			layers = append(layers, name)
+			partial[layout.ImageDir(name)] = name
 		} else if path.Base(name) == layout.Image || len(p.before.fileErrors) > 0 { // or a missing script or base config
 			layers = append(layers, name)
 		}

@@ -32,7 +32,8 @@ func (t *tidier) newBarriers(edited []*cell) (all []Barrier) {
 			eachBarrier("", t.Original(l.File).At(l.At).Get("config"), inherited, func(b Barrier) { known[b.Path] = true })
 			eachBarrier("", written, inherited, func(b Barrier) {
 				if !known[b.Path] {
-					known[b.Path], b.File = true, l.File
+					known[b.Path] = true
+					b.File = l.File
 					all = append(all, b)
 				}
 			})

@@ -15,9 +15,11 @@ import (
 // trackComments records what layers contain before they are rewritten. Calling carry afterwards moves the comment of
 // each value that was moved or rewritten to the new position of that value.
 func (t *tidier) trackComments(layers []*layer) (carry func()) {
-	before, cells := map[*layer]*node{}, []*cell{}
+	before := map[*layer]*node{}
+	cells := []*cell{}
 	for _, l := range layers {
-		if before[l] = t.writtenAt(l, nil); l.Fragment == nil {
+		before[l] = t.writtenAt(l, nil)
+		if l.Fragment == nil {
 			cells = append(cells, l.Cells...)
 		}
 	}
@@ -42,10 +44,12 @@ func (t *tidier) carryComments(l *layer, old map[string]source.Span, spans map[*
 	walk(t.Tree(l.File), func(n *node) { stays[n.Span] = true })
 	give := func(file string, at, from source.Span) {
 		_, added, _ := t.Comments(file)
-		added[at], dropped[from] = added[at].Plus(had[from]), had[from]
+		added[at] = added[at].Plus(had[from])
+		dropped[from] = had[from]
 	}
 	for _, key := range slices.Sorted(maps.Keys(old)) {
-		from, name := old[key], strings.TrimRight(key, operandSuffix)
+		from := old[key]
+		name := strings.TrimRight(key, operandSuffix)
 		if len(had[from].Lines()) == 0 || stays[from] {
 			continue
 		}

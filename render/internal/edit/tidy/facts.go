@@ -43,7 +43,8 @@ func filterFacts(config *node, keep func(fact) bool) *node { return filterFactsA
 func filterFactsAt(at yamltree.Path, m *node, keep func(fact) bool) *node {
 	var entries []yamltree.Entry
 	for _, e := range m.Entries {
-		at, n := at.Key(e.Key.Name), e.Value
+		at := at.Key(e.Key.Name)
+		n := e.Value
 		name := at.String()
 		switch {
 		case isAtomic(at, n):
@@ -91,7 +92,8 @@ func (fs facts) byPath() (parts []facts) {
 // addedTo returns config with fs added. List items are inserted at the positions that they have in the config like.
 func (fs facts) addedTo(config, like *node) *node {
 	for _, part := range fs.byPath() {
-		at, value := part[0].at, part[0].value
+		at := part[0].at
+		value := part[0].value
 		if part[0].isItem {
 			value = part.insertedInto(cmp.Or(config.At(at), yamledit.List()), like.At(at))
 		}
@@ -115,7 +117,8 @@ func (fs facts) insertedInto(list, like *node) *node {
 	for _, item := range like.List() {
 		data := items.DataKey(item)
 		if earlier, has := before[data]; has {
-			before[data], open = append(earlier, open...), nil
+			before[data] = append(earlier, open...)
+			open = nil
 		} else if missing[data] != nil {
 			open = append(open, missing[data])
 		}

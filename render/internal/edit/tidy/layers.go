@@ -22,7 +22,8 @@ func (t *tidier) writtenAt(l *layer, trees placement.Trees, keys ...string) *nod
 // setWritten stores in trees the file of l with value at keys; the draft does not change. A nil value deletes the key,
 // and the maps that become empty.
 func (t *tidier) setWritten(l *layer, trees placement.Trees, value *node, keys ...string) {
-	root, at := cmp.Or(trees[l.File], t.Tree(l.File)), slices.Concat(l.At, yamledit.Keys(keys...))
+	root := cmp.Or(trees[l.File], t.Tree(l.File))
+	at := slices.Concat(l.At, yamledit.Keys(keys...))
 	switch {
 	case root.At(at) == value:
 	case value == nil:
@@ -49,7 +50,8 @@ func layersOf(cells []*cell) []*layer {
 	for _, c := range cells {
 		for _, l := range c.Layers {
 			if !seen[l] && (l.Fragment == nil || l.Fragment.Feature == "") {
-				seen[l], all = true, append(all, l)
+				seen[l] = true
+				all = append(all, l)
 			}
 		}
 	}
@@ -73,7 +75,8 @@ func compareLayers(a, b *layer) int {
 // coveringLayers returns layers that together apply to exactly cells, which belong to one image. The layer of each cell
 // is merged no earlier than the one that notBefore returns for it.
 func (t *tidier) coveringLayers(cells []*cell, notBefore func(*cell) *layer) (out []*layer) {
-	img, values := cells[0].Cell.Image, make([]matrix.Cell, len(cells))
+	img := cells[0].Cell.Image
+	values := make([]matrix.Cell, len(cells))
 	for i, c := range cells {
 		values[i] = c.Cell.Values
 	}
@@ -115,7 +118,8 @@ func (t *tidier) exclusiveLayer(c *cell, notBefore *layer) *layer {
 			return l
 		}
 	}
-	m, values := c.Cell.Image.Matrix, c.Cell.Values
+	m := c.Cell.Image.Matrix
+	values := c.Cell.Values
 	for _, some := range append(slices.Collect(slices.Chunk(values, 1)), values) {
 		if len(some) == 0 {
 			break

@@ -57,7 +57,8 @@ func (t *tidier) newLayout(group []*cell) {
 	}
 	file := t.freeLayoutPath(first)
 	trees := t.treesIncluding(group, file)
-	if trees[file] = t.GoalAsSource(first).Get(ic.LayoutKey); first.Deferred {
+	trees[file] = t.GoalAsSource(first).Get(ic.LayoutKey)
+	if first.Deferred {
 		trees[file] = spell.Literal(wantedLayout(first))
 	}
 	if t.Apply(placement.Step{Trees: trees, Cells: group, Changes: true, Says: layoutStepLabel(first)}) {

@@ -170,7 +170,10 @@ func scalarDiffs(at yamltree.Path, a, b *node) (paths []yamltree.Path, sameShape
 		return []yamltree.Path{at}, true
 	}
 	sameShape = true
-	add := func(more []yamltree.Path, ok bool) { paths, sameShape = append(paths, more...), sameShape && ok }
+	add := func(more []yamltree.Path, ok bool) {
+		paths = append(paths, more...)
+		sameShape = sameShape && ok
+	}
 	for _, e := range items.PairEntries(a, b) {
 		add(scalarDiffs(at.Key(e.Key), e.Old, e.New))
 	}

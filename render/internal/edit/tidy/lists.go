@@ -34,7 +34,8 @@ func (w writer) listEdit(inherited, want *node) *node {
 // removeAndAdd is listEdit with the positions of the items to remove.
 func (w writer) removeAndAdd(inherited, want *node, positions []int) *node {
 	var kept, removed []*node
-	finder, isGone := directives.NewFinder(inherited.Items), map[int]bool{}
+	finder := directives.NewFinder(inherited.Items)
+	isGone := map[int]bool{}
 	for _, at := range positions {
 		if !isGone[at] {
 			removed = append(removed, spell.Anchor(inherited.Items, at))

@@ -23,7 +23,8 @@ import (
 func (t *tidier) changeByParams(
 	group []*cell, file string, others []*cell, paths []yamltree.Path, includes placement.Trees,
 ) bool {
-	trees, want := placement.Trees{}, spell.Literal(wantedLayout(group[0]))
+	trees := placement.Trees{}
+	want := spell.Literal(wantedLayout(group[0]))
 	maps.Copy(trees, includes)
 	raw, _ := t.layout(slices.Concat(others, group)[0])
 	taken := map[string]bool{}
@@ -34,7 +35,8 @@ func (t *tidier) changeByParams(
 		}
 	}
 	for _, at := range paths {
-		name, old := paramAt(raw, at), raw.At(at)
+		name := paramAt(raw, at)
+		old := raw.At(at)
 		if name != "" && includes == nil {
 			continue // placement finds where it is set
 		}
@@ -65,7 +67,8 @@ func (t *tidier) setParamToOld(trees placement.Trees, cells, group []*cell, name
 			continue
 		}
 		value := yamledit.InPlaceOf(yamledit.List(), old)
-		if done[l] = true; slices.ContainsFunc(group, func(c *cell) bool { return slices.Contains(c.Layers, l) }) {
+		done[l] = true
+		if slices.ContainsFunc(group, func(c *cell) bool { return slices.Contains(c.Layers, l) }) {
 			value = spell.Directive(directives.KeyDefault, value)
 		}
 		t.setWritten(l, trees, value, "params", name)

@@ -15,7 +15,8 @@ import (
 // reuseParts copies each `$use`, `$include` and `$text` of the image's other fragments into own, the layer of the new
 // cell c, if that adds values that c wants and no others. It skips disk layouts.
 func (t *tidier) reuseParts(c *cell, own *layer) {
-	isWanted, tried := factsOf(c.Want).containsFunc(), map[string]bool{}
+	isWanted := factsOf(c.Want).containsFunc()
+	tried := map[string]bool{}
 	counts := func(trees placement.Trees) (right, wrong int) {
 		all := factsOf(t.Filled(c, trees))
 		right = len(filter(all, isWanted))
@@ -65,7 +66,9 @@ func eachReference(at yamltree.Path, n *node, visit func(yamltree.Path, *node)) 
 func (t *tidier) inlineParts(edited []*cell) {
 	const fewest = 3
 	for _, l := range filter(layersOf(edited), func(l *layer) bool { return len(l.Cells) == 1 }) {
-		c, old, trees := l.Cells[0], t.writtenAt(l, nil, "config"), placement.Trees{}
+		c := l.Cells[0]
+		old := t.writtenAt(l, nil, "config")
+		trees := placement.Trees{}
 		if old.Get(directives.KeyUse) == nil || countOverrides(old) < fewest {
 			continue
 		}

@@ -17,7 +17,8 @@ import (
 // affectedLayers returns the layers that edits can have affected: those of the edited images, and of the images that
 // include one of their files.
 func (t *tidier) affectedLayers(edited []*cell) []*layer {
-	files, isNear := map[string]bool{}, map[*render.Image]bool{}
+	files := map[string]bool{}
+	isNear := map[*render.Image]bool{}
 	for _, c := range edited {
 		if img := c.Cell.Image; !isNear[img] {
 			isNear[img] = true
@@ -50,10 +51,12 @@ func (t *tidier) dropRedundant(edited []*cell) {
 func (t *tidier) dropOverrides(l *layer, touched []string) {
 	tried := map[*node]bool{nil: true}
 	for _, name := range touched {
-		at, n := l.At, t.writtenAt(l, nil)
+		at := l.At
+		n := t.writtenAt(l, nil)
 		for _, step := range t.touched[name] {
 			if isMap(n) {
-				at, n = at.Key(step.Key), n.Get(step.Key)
+				at = at.Key(step.Key)
+				n = n.Get(step.Key)
 			}
 		}
 		if !tried[n] && (countOverrides(n) > 0 || directives.IsDirective(n) || t.repeatsEarlierLayer(l, at)) {
@@ -72,7 +75,8 @@ func (t *tidier) dropNewOverridden(edited []*cell) {
 
 // dropOverridden removes the config of a fragment if each of its cells overrides all of it, and then those overrides.
 func (t *tidier) dropOverridden(l *layer) {
-	config, trees := t.writtenAt(l, nil, "config"), placement.Trees{}
+	config := t.writtenAt(l, nil, "config")
+	trees := placement.Trees{}
 	if config == nil || slices.ContainsFunc(l.Cells, func(c *cell) bool { return t.lastLayerWith(c, "config") == l }) {
 		return
 	}
@@ -96,7 +100,8 @@ func (t *tidier) dropParams(edited []*cell) {
 		}
 		for _, l := range layersOf([]*cell{c}) {
 			for _, name := range t.maybeUnusedParams[c] {
-				if trees := (placement.Trees{}); t.writtenAt(l, nil, "params", name) != nil && !slices.Contains(idle[img], name) {
+				if t.writtenAt(l, nil, "params", name) != nil && !slices.Contains(idle[img], name) {
+					trees := placement.Trees{}
 					t.setWritten(l, trees, nil, "params", name)
 					t.Apply(placement.Step{Trees: trees, Cells: l.Cells})
 				}
@@ -171,7 +176,8 @@ func removalCandidates(value, inherited *node) (all []*node) {
 // too. Repeating a `$default` raises its priority, so that counts only for a param that has this value in all cells of
 // the earlier layer.
 func (t *tidier) repeatsEarlierLayer(l *layer, at yamltree.Path) bool {
-	n, all := t.Tree(l.File).At(at), l.Cells[0].Layers
+	n := t.Tree(l.File).At(at)
+	all := l.Cells[0].Layers
 	return n.Kind == yamltree.Scalar && slices.ContainsFunc(all[:slices.Index(all, l)], func(earlier *layer) bool {
 		in := at[len(l.At):]
 		differs := func(c *cell) bool {

@@ -13,7 +13,8 @@ import (
 // overrides of their other fragments, a config that the remaining cells override entirely, and params that nothing uses
 // any more. It removes overrides only from fragments that those cells had.
 func (t *tidier) cleanUpAfterRemoval(removed []*render.Cell) {
-	users, images := map[string][]*render.Cell{}, map[string]bool{} // by fragment and by name
+	users := map[string][]*render.Cell{} // by fragment
+	images := map[string]bool{}          // by name
 	for _, c := range removed {
 		images[c.Image.Name] = true
 		for _, l := range c.Layers[1:] {

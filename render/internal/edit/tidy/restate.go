@@ -161,16 +161,19 @@ func (w writer) rewriteEntries(s subtree) *node {
 				next = 1 + slices.IndexFunc(out, func(e yamltree.Entry) bool { return e.Key.Name == key })
 				continue
 			}
-			if seen[key] = true; key != directives.KeyUse || m != s.written {
+			seen[key] = true
+			if key != directives.KeyUse || m != s.written {
 				e.Value = w.rewrite(s.child(key))
 			}
 			if next == 0 && len(out) > 0 && out[0].Key.Name == directives.KeyUse {
 				next++
 			}
-			out, next = slices.Insert(out, next, e), next+1
+			out = slices.Insert(out, next, e)
+			next++
 		}
 	}
-	switch out = filter(out, func(e yamltree.Entry) bool { return e.Value != nil }); {
+	out = filter(out, func(e yamltree.Entry) bool { return e.Value != nil })
+	switch {
 	case s.written != nil && slices.Equal(out, s.written.Entries):
 		return s.written
 	case len(out) == 0:

@@ -76,11 +76,13 @@ func Reach(ctx context.Context, set *changeset.Set, d *placement.Draft, earlier 
 	}
 	var edited, added []*cell
 	for _, c := range d.Cells {
-		if t.isNew[c] = c.Deferred; c.Deferred {
+		t.isNew[c] = c.Deferred
+		if c.Deferred {
 			added = append(added, c)
 		} else if !yamltree.Equal(c.Config, c.Want) {
 			raw, _, params := d.Current(c)
-			edited, t.before[c] = append(edited, c), [2]*node{raw, params}
+			edited = append(edited, c)
+			t.before[c] = [2]*node{raw, params}
 		}
 	}
 	t.changeLayouts(edited)
@@ -124,8 +126,11 @@ func (t *tidier) cleanUp(ctx context.Context, edited []*cell, touched []yamltree
 // touched paths, and the params that may now be unused.
 func (t *tidier) noteChanges(c *cell, oldRaw, oldParams *node) {
 	raw, _, params := t.Current(c)
-	old, now, names := factsOf(oldRaw), factsOf(raw), namesIn(raw)
-	t.gained[c], t.lost[c] = now.minus(old), old.minus(now)
+	old := factsOf(oldRaw)
+	now := factsOf(raw)
+	names := namesIn(raw)
+	t.gained[c] = now.minus(old)
+	t.lost[c] = old.minus(now)
 	for _, f := range slices.Concat(t.gained[c], t.lost[c]) {
 		t.touch(append(yamledit.Keys("config"), f.at...))
 	}

@@ -40,7 +40,8 @@ func (t *tidier) writeVariant(ctx context.Context, c *cell) error {
 	if err := t.Admit(ctx, c); err != nil {
 		return err
 	}
-	own, trees := t.exclusiveLayer(c, t.lastLayerWith(c, "config")), placement.Trees{}
+	own = t.exclusiveLayer(c, t.lastLayerWith(c, "config"))
+	trees := placement.Trees{}
 	want := withInheritedItems(t.GoalAsSource(c), t.resultAfter(c, own, nil))
 	if raw, filled := t.layout(c); ic.IsLayout(raw) {
 		if _, isAlike := scalarDiffs(nil, filled, wantedLayout(c)); isAlike { // placement overrides single values
