@@ -313,9 +313,9 @@ func (n *Names) typeSource(tmpl *yamltree.Node) *yamltree.Node {
 	return tmpl
 }
 
-// sourceScalar returns a scalar with the source text of n. Unlike n.Value, that text still has the `${name}` of each
-// param that a part filled in.
-func sourceScalar(n *yamltree.Node) *yamltree.Node {
+// scalarAsWritten returns n with the text that its author wrote. If `$use` has passed `port: 22` to a part, the value
+// of n may be `listen 22`, while the result is `listen ${port}`.
+func scalarAsWritten(n *yamltree.Node) *yamltree.Node {
 	at := n.Span
 	if n.Style == yamltree.Literal || n.Style == yamltree.Folded {
 		at.Start += strings.IndexByte(at.Text(), '\n') + 1 // the header may hold a comment

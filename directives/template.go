@@ -36,7 +36,7 @@ func nthNameSpan(n *yamltree.Node, nth int) source.Span {
 func faultAtName(code diag.Code, n *yamltree.Node, p template.Part, message, help string) diag.Diagnostic {
 	d := faultAt(code, n, message, help)
 	if d.Labels[0].Span = nthNameSpan(n, p.Nth); d.Labels[0].Span == n.Span { // a part filled in other names
-		d.Labels[0].Span = nameSpan(p.Text, sourceScalar(n))
+		d.Labels[0].Span = nameSpan(p.Text, scalarAsWritten(n))
 	}
 	return d
 }

@@ -45,7 +45,7 @@ func (n *Names) uses(value *yamltree.Node, listed map[*yamltree.Node]int) []Use 
 		given = value.Via.Params
 	}
 	f := &filler{Names: n, budget: MaxInterpolated}
-	written := sourceScalar(value)
+	written := scalarAsWritten(value)
 	var out []Use
 	for _, name := range UsedNames(written) {
 		u := Use{Name: name, At: nameSpan(name, written), Kind: "built-in"}

@@ -72,7 +72,7 @@ func (w *wrapper) addCommand(command string) {
 	for i, word := range strings.SplitAfter(command, " ") {
 		if size := trimmedWidth(word); size > 0 && !inQuotes && Width(w.line)+size+len(continued) > w.width {
 			w.line = strings.TrimRight(w.line, " ") + strings.Repeat(continued, min(i, 1))
-			w.breakLine(size + len(continued))
+			w.startNewLine(size + len(continued))
 		}
 		w.line += word
 		inQuotes = inQuotes != (strings.Count(strings.ReplaceAll(word, `\'`, ""), "'")%2 == 1)
@@ -82,17 +82,18 @@ func (w *wrapper) addCommand(command string) {
 // add appends text to the current line, or starts a new line with it if it does not fit.
 func (w *wrapper) add(text string) {
 	if size := trimmedWidth(text); size > 0 && Width(w.line)+size > w.width {
-		w.breakLine(size)
+		w.startNewLine(size)
 	}
 	w.line += text
 }
 
-// breakLine starts a line with room for size columns. It is indented less than w.hang if that makes them fit.
-func (w *wrapper) breakLine(size int) {
+// startNewLine finishes the current line, and indents the next one by w.hang. It indents less if the text that comes
+// next, which takes nextWidth columns, would not fit otherwise.
+func (w *wrapper) startNewLine(nextWidth int) {
 	if finished := strings.TrimRight(w.line, " "); finished != "" {
 		w.done.WriteString(finished + "\n")
 	}
-	w.line = strings.Repeat(" ", max(0, min(w.hang, w.width-size)))
+	w.line = strings.Repeat(" ", max(0, min(w.hang, w.width-nextWidth)))
 }
 
 // splitPhrases splits text after each run of spaces, except between a pair of backquotes.

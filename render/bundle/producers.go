@@ -16,8 +16,9 @@ import (
 	"tailor/render"
 )
 
-// producerIndex finds the cells that write an image file, whether or not they are selected.
-type producerIndex struct {
+// builtImageIndex maps the path of a built image, such as `artifacts/core.vhdx`, to its producers: the cells whose
+// builds write that file, whether or not they are selected.
+type builtImageIndex struct {
 	*finder
 
 	byPath        map[[2]string][]*render.Rendering // the cache of forPath, by image directory and path
@@ -33,8 +34,9 @@ type renderedImage struct {
 	complete bool                           // no cell was left out because of errors
 }
 
-func newProducerIndex(f *finder) *producerIndex {
-	m := &producerIndex{
+// newBuiltImageIndex returns an empty index, which renders the cells of an image when a lookup first needs them.
+func newBuiltImageIndex(f *finder) *builtImageIndex {
+	m := &builtImageIndex{
 		finder: f, byPath: map[[2]string][]*render.Rendering{}, rendered: map[*render.Image]*renderedImage{},
 	}
 	m.cachedOutputs = sync.OnceValue(m.outputNames)
@@ -42,7 +44,7 @@ func newProducerIndex(f *finder) *producerIndex {
 }
 
 // renderImage renders all cells of img and caches the result. The result is empty if img is nil.
-func (m *producerIndex) renderImage(img *render.Image) *renderedImage {
+func (m *builtImageIndex) renderImage(img *render.Image) *renderedImage {
 	if out := m.rendered[img]; out != nil {
 		return out
 	}
@@ -80,7 +82,7 @@ func (f *finder) absPath(dir, name string) string {
 // forPath returns the cells that write name, an absolute path that img refers to. That path is either a built image in
 // a directory `artifacts` in or above the directory of img, or the `output.image.path` of a config. A file of the same
 // name in any other directory, such as a released image, is an ordinary file.
-func (m *producerIndex) forPath(img *image, name string) []*render.Rendering {
+func (m *builtImageIndex) forPath(img *image, name string) []*render.Rendering {
 	dir, file := filepath.Split(name)
 	isBuilt := filepath.Base(dir) == layout.DefaultImages &&
 		relpath.IsWithin(m.absPath(img.dir, "."), filepath.Join(dir, ".."))
@@ -108,7 +110,7 @@ func (m *producerIndex) forPath(img *image, name string) []*render.Rendering {
 
 // forFileName returns the cells whose built image is called file. SLUG.EXTENSION also matches a cell that has an
 // `imageName` or a `compression`.
-func (m *producerIndex) forFileName(file string) []*render.Rendering {
+func (m *builtImageIndex) forFileName(file string) []*render.Rendering {
 	last := strings.LastIndexByte(file, '_') + 1
 	format, _, _ := strings.Cut(file[last:], ".")
 	slug := file[:last] + format
@@ -127,7 +129,7 @@ func (m *producerIndex) forFileName(file string) []*render.Rendering {
 
 // outputNames returns, for each image, the last path element of every value below an `output` key in its documents.
 // forPath renders only the images that have a matching one.
-func (m *producerIndex) outputNames() map[*render.Image][]string {
+func (m *builtImageIndex) outputNames() map[*render.Image][]string {
 	m.w.LoadAll()
 	names := map[*render.Image][]string{}
 	section, _, _ := strings.Cut(string(ic.FieldOutputFile), ".")

@@ -116,13 +116,14 @@ func slugs(w *render.Workspace, line render.Selection, images []*render.Image, c
 		}
 	}
 	if len(a.Candidates) > 500 {
-		return shell.Answer{Candidates: shell.ToCandidates(nextParts(a.Candidates)), Open: true}
+		return shell.Answer{Candidates: shell.ToCandidates(slugPrefixes(a.Candidates)), Open: true}
 	}
 	return a
 }
 
-// nextParts cuts slugs after the first part that differs.
-func nextParts(slugs []shell.Candidate) []string {
+// slugPrefixes shortens a list of slugs that is too long to offer, so that the user chooses one axis at a time. It cuts
+// each slug after the first word in which the slugs differ, which leaves `hub_home_` and `hub_pro_`, for example.
+func slugPrefixes(slugs []shell.Candidate) []string {
 	same := slugs[0].Text
 	for _, c := range slugs {
 		for !strings.HasPrefix(c.Text, same) {

@@ -16,7 +16,7 @@ import (
 	"tailor/matrix"
 	"tailor/render"
 	"tailor/render/internal/build"
-	"tailor/render/internal/commands"
+	"tailor/render/internal/calls"
 	"tailor/render/internal/load"
 )
 
@@ -63,8 +63,8 @@ func (r *run) clean(c CleanOptions) ([]Deleted, error) {
 	program, _ := r.chooseProgram(c.Program, render.Arg{})
 	o := build.CleanOptions{
 		Images: cmp.Or(c.Images, load.FromRoot(w, layout.DefaultImages)), Logs: c.Logs, Old: c.Old, DryRun: c.DryRun,
-		Program: strings.TrimSpace(program.Value), Container: commands.DefaultContainer(w),
-		Workspace: commands.WorkspacePath(w), Slugs: map[string]bool{}, Bases: map[string]bool{},
+		Program: strings.TrimSpace(program.Value), Container: calls.DefaultContainer(w),
+		Workspace: calls.WorkspacePath(w), Slugs: map[string]bool{}, Bases: map[string]bool{},
 		OldName: r.oldImageName, Notify: r.Notify,
 	}
 	if !c.DryRun && r.lockForClean(o.Images) {

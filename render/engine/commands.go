@@ -11,7 +11,7 @@ import (
 	"tailor/internal/source"
 	"tailor/render"
 	"tailor/render/bundle"
-	"tailor/render/internal/commands"
+	"tailor/render/internal/calls"
 	"tailor/render/internal/load"
 )
 
@@ -35,18 +35,18 @@ type CommandOptions struct {
 
 // CallList is the result of [Commands]. Its field Calls has a [Call] for each slug, in an order in which they can run.
 // Its method Print writes them to an io.Writer, in the format of the options.
-type CallList = commands.List
+type CallList = calls.List
 
 // Call builds one image. Its fields are those of `tailor commands --format json`: Slug, Arch, Digest, Output, Args,
 // Parents and Program.
-type Call = commands.Call
+type Call = calls.Call
 
 // Commands returns the call of Image Customizer for each selected cell. Without c.Configs, the calls read the output
 // directory of the workspace.
 func Commands(ctx context.Context, o Options, c CommandOptions) (*CallList, Diagnostics) {
 	r := newRun(ctx, o)
-	calls, err := r.commands(c)
-	return finish(r, calls, err)
+	list, err := r.commands(c)
+	return finish(r, list, err)
 }
 
 // commands has the steps of [Commands].
@@ -60,7 +60,7 @@ func (r *run) commands(c CommandOptions) (*CallList, error) {
 		return nil, err
 	}
 	c.Configs = cmp.Or(c.Configs, load.OutputDir(r.workspace))
-	planner := commands.New(r.workspace, r.plan, commands.Options(c))
+	planner := calls.New(r.workspace, r.plan, calls.Options(c))
 	b, err := load.Bundle(r.plan, bundle.Options{
 		OutputDir: c.Configs, NoAssets: true, Trees: true, Conversions: true, ForBuild: true, Brief: true,
 		WithParents: r.Selection().Partial,

@@ -6,8 +6,8 @@ import (
 
 	"tailor/render"
 	"tailor/render/bundle"
+	"tailor/render/internal/calls"
 	"tailor/render/internal/checkwith"
-	"tailor/render/internal/commands"
 	"tailor/render/internal/load"
 )
 
@@ -38,7 +38,7 @@ func (r *run) validate(v ValidateOptions) ([]ImageInfo, error) {
 		OutputDir: load.OutputDir(w), NoAssets: w.Settings.NoAssets, CheckOnly: !hasChecker, Trees: hasChecker,
 		Brief: true, Conversions: !hasChecker && slices.ContainsFunc(r.plan.Cells, convertsCell),
 	}
-	warnOfCalls := commands.Check(w, r.plan) // it watches the merge
+	warnOfCalls := calls.Check(w, r.plan) // it watches the merge
 	if err := runSteps(r.merge, r.check, r.findFiles); err != nil {
 		return nil, err
 	}

@@ -81,7 +81,7 @@ var layers = []layer{
 	{"render/bundle", tasks(""), "finds the inputs of images"},
 	{"render/output", tasks("bundle"), "writes a bundle"},
 	{"render/jobs", tasks("bundle"), "makes matrices"},
-	{"render/internal/commands", tasks("bundle"), "prints calls"},
+	{"render/internal/calls", tasks("bundle"), "prints calls"},
 	{"render/explain", tasks("bundle"), "only looks"},
 	{"render/lint", tasks(""), "only looks"},
 	{"render/complete", tasks(""), "only looks"},
@@ -106,7 +106,7 @@ var layers = []layer{
 	{"render/internal/compare", tasks("bundle diff internal/load internal/problem"), "reads the sides of a comparison"},
 	{"render/internal/exported", tasks("bundle output internal/load"), "says who changed a config"},
 	{"render/internal/checkwith", tasks("bundle output explain internal/problem"), "runs a checker"},
-	{"render/internal/build", tasks("output internal/commands internal/problem"), "runs calls"},
+	{"render/internal/build", tasks("output internal/calls internal/problem"), "runs calls"},
 	{"render/engine", tasks("..."), "calls the tasks"},
 	{
 		"internal/cli",

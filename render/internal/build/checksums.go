@@ -23,7 +23,7 @@ import (
 	"tailor/internal/source"
 	"tailor/internal/work"
 	"tailor/render"
-	"tailor/render/internal/commands"
+	"tailor/render/internal/calls"
 	"tailor/render/output"
 )
 
@@ -41,8 +41,8 @@ type storedChecksums struct {
 var errReplaced = errors.New("another build is replacing it")
 
 // describedImage returns a hash of what the record of c says about the content of its image, or "" if it says nothing.
-func (b *builder) describedImage(c commands.Call) string {
-	_, lines, isFound := strings.Cut(readText(commands.RecordOf(b.list, c)), "\nimage ")
+func (b *builder) describedImage(c calls.Call) string {
+	_, lines, isFound := strings.Cut(readText(calls.RecordOf(b.list, c)), "\nimage ")
 	if !isFound {
 		return ""
 	}
@@ -52,7 +52,7 @@ func (b *builder) describedImage(c commands.Call) string {
 
 // checksumsOf returns the checksums of the image of c, which is up to date. It reads the image only if no earlier run
 // has.
-func (b *builder) checksumsOf(ctx context.Context, c commands.Call) (checksums, error) {
+func (b *builder) checksumsOf(ctx context.Context, c calls.Call) (checksums, error) {
 	name := b.besideRecord(c, layout.SumsSuffix)
 	described := b.describedImage(c)
 	var stored storedChecksums

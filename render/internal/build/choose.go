@@ -11,7 +11,7 @@ import (
 	"tailor/internal/work"
 	"tailor/matrix"
 	"tailor/render"
-	"tailor/render/internal/commands"
+	"tailor/render/internal/calls"
 )
 
 // This file decides which images [Clean] may delete.
@@ -88,7 +88,7 @@ func (c *cleaner) imagesOf(cell *recordedCell, kept []string) (images []*recorde
 	for _, name := range cell.names {
 		if !slices.Contains(kept, name) {
 			images = append(images, &recordedImage{cell: cell, name: name})
-		} else if previous := commands.PreviousImage(filepath.Join(c.Images, name)); exists(previous) {
+		} else if previous := calls.PreviousImage(filepath.Join(c.Images, name)); exists(previous) {
 			c.Notify("keeping `" + previous + "`, the last good image of " + cell.slug)
 		}
 	}
@@ -101,7 +101,7 @@ func (c *cleaner) verify(ctx context.Context, images []*recordedImage) {
 	defer remove()
 	_ = work.Each(ctx, "checking images", len(images), runtime.GOMAXPROCS(0), func(_, i int) { // Clean checks ctx.Err
 		image := images[i]
-		args := commands.OwnImagesArgs(image.cell.slug, filepath.Join(c.Images, image.name), scratch)
+		args := calls.OwnImagesArgs(image.cell.slug, filepath.Join(c.Images, image.name), scratch)
 		out, _ := exec.CommandContext(ctx, "sh", args...).Output() // without an answer, nothing is deleted
 		image.isOwn = strings.Contains(string(out), "image")
 		image.isPreviousOwn = strings.Contains(string(out), "previous")

@@ -17,7 +17,7 @@ import (
 	"tailor/internal/layout"
 	"tailor/internal/work"
 	"tailor/render"
-	"tailor/render/internal/commands"
+	"tailor/render/internal/calls"
 )
 
 // CleanOptions say what [Clean] deletes. [tailor/render/engine.CleanOptions] describes the first fields.
@@ -26,7 +26,7 @@ type CleanOptions struct {
 	Old, DryRun  bool
 	// Program and Container are the command and the container image for files that belong to root.
 	Program, Container string
-	// Workspace is the result of [commands.WorkspacePath]. Slugs are the cells that it has today, and Bases the absolute
+	// Workspace is the result of [calls.WorkspacePath]. Slugs are the cells that it has today, and Bases the absolute
 	// paths of the base images that those name.
 	Workspace    string
 	Slugs, Bases map[string]bool
@@ -110,7 +110,7 @@ func (c *cleaner) deleteImage(ctx context.Context, image *recordedImage) {
 	} else {
 		c.unverified = append(c.unverified, path)
 	}
-	previous := commands.PreviousImage(path)
+	previous := calls.PreviousImage(path)
 	if image.isPreviousOwn {
 		c.delete(ctx, previous)
 	} else {
@@ -124,7 +124,7 @@ func (c *cleaner) deleteRest(ctx context.Context, cell *recordedCell, images []*
 	isEmpty := true
 	forget := func(name string) {
 		path := filepath.Join(c.Images, name)
-		if !c.isKept[name] && (c.remains(path) || c.remains(commands.PreviousImage(path))) {
+		if !c.isKept[name] && (c.remains(path) || c.remains(calls.PreviousImage(path))) {
 			isEmpty = false
 		} else {
 			c.deleteRecords(ctx, cell, name)

@@ -16,7 +16,7 @@ import (
 	"tailor/internal/shell"
 	"tailor/internal/subprocess"
 	"tailor/render"
-	"tailor/render/internal/commands"
+	"tailor/render/internal/calls"
 )
 
 // delete deletes a file or directory and adds it to the results. It reports whether path is gone afterwards.
@@ -88,7 +88,7 @@ func (c *cleaner) takeOver(ctx context.Context, path string) (output string) {
 			top = dir
 		}
 	}
-	if command := commands.ChownCommand(c.Program, c.Container, c.Images, top); command != "" && mountIn(top) == "" {
+	if command := calls.ChownCommand(c.Program, c.Container, c.Images, top); command != "" && mountIn(top) == "" {
 		output, _ = runShell(ctx, command) // the next attempt shows whether it has helped
 		makeWritable(path)
 	}
@@ -111,7 +111,7 @@ func (c *cleaner) deleteError(path string, err error, output string) diag.Diagno
 	d := diag.Diagnostic{Code: render.CodeNotDeleted, Message: "cannot delete `" + path + "`: " + diag.Cause(err)}
 	if errors.Is(err, fs.ErrPermission) {
 		d.Help = "run `sudo rm -r " + shell.Quote(path) + "`"
-		if commands.ChownCommand(c.Program, c.Container, c.Images, path) == "" {
+		if calls.ChownCommand(c.Program, c.Container, c.Images, path) == "" {
 			d.Help += ", or add `--ic sudo` or `--ic docker`, which tailor then uses for files of root"
 		}
 	}

@@ -13,7 +13,7 @@ import (
 	"tailor/internal/ic"
 	"tailor/internal/subprocess"
 	"tailor/render"
-	"tailor/render/internal/commands"
+	"tailor/render/internal/calls"
 )
 
 // This file explains why a container engine cannot build. The patterns are the messages of Docker 20 to 29 and of
@@ -23,7 +23,7 @@ import (
 func (b *builder) announceEngine() {
 	var images []string
 	for i, c := range b.list.Calls {
-		image := commands.ContainerOf(c)
+		image := calls.ContainerOf(c)
 		if image != "" && b.results[i].State == Outdated && !slices.Contains(images, image) {
 			images = append(images, image)
 		}
@@ -40,7 +40,7 @@ func (b *builder) checkEngine(ctx context.Context) {
 	d := diag.New(render.CodeNoProgram, b.Program.Span, "", "")
 	if b.isRootless(info) {
 		d.Message = "`" + b.Program.Value + "` runs without root, so Image Customizer cannot use loop devices"
-		d.Help = "write `--ic 'sudo " + commands.Engine(b.list) + "'`"
+		d.Help = "write `--ic 'sudo " + calls.Engine(b.list) + "'`"
 	} else if err != nil {
 		d.Message, d.Help, d.Notes = b.explainEngine(info)
 	}
@@ -62,7 +62,7 @@ func (b *builder) isRootless(info string) bool {
 // explainEngine returns the cause, a help and the line of output in which an engine says that it cannot be reached. It
 // returns nothing for any other output.
 func (b *builder) explainEngine(output string) (cause, help string, notes []string) {
-	engine := commands.Engine(b.list)
+	engine := calls.Engine(b.list)
 	find := func(pattern string) bool {
 		if line := regexp.MustCompile(`(?im)^.*(` + pattern + `).*$`).FindString(output); line != "" {
 			notes = []string{subprocess.Shorten(strings.TrimSpace(line))}
@@ -90,7 +90,7 @@ func (b *builder) explainEngine(output string) (cause, help string, notes []stri
 func (b *builder) addContainerCause(d *diag.Diagnostic, exit *exec.ExitError, r Result, log string) {
 	// The exit codes of `docker run` and `podman run` that do not come from the program in the container.
 	const engineFailed, notExecutable = 125, 126
-	image := commands.ContainerOf(b.list.Calls[b.indexesBySlug[r.Slug][0]])
+	image := calls.ContainerOf(b.list.Calls[b.indexesBySlug[r.Slug][0]])
 	cause, help, _ := b.explainEngine(log)
 	switch code := exit.ExitCode(); {
 	case cause != "":

@@ -13,7 +13,7 @@ import (
 	"tailor/internal/diag"
 	"tailor/internal/ic"
 	"tailor/internal/subprocess"
-	"tailor/render/internal/commands"
+	"tailor/render/internal/calls"
 )
 
 // codeFailed is the code for a build that failed or produced no image.
@@ -33,7 +33,7 @@ func (b *builder) buildError(i int, log string, err error) diag.Diagnostic {
 	case err == nil:
 		d.Message += ": Image Customizer reported success, but `" + r.Output + "` does not exist"
 		d.Help = "if it runs in a container or on another machine, it needs this directory as its working directory"
-		if commands.Engine(b.list) != "" {
+		if calls.Engine(b.list) != "" {
 			d.Help = "the engine must run on this machine, or share these directories with it"
 		}
 	case pathErr != nil && pathErr.Path == b.logOf(i):
@@ -41,7 +41,7 @@ func (b *builder) buildError(i int, log string, err error) diag.Diagnostic {
 	case !hasRun:
 		d.Message += ": " + err.Error()
 		return d
-	case commands.Engine(b.list) != "":
+	case calls.Engine(b.list) != "":
 		b.addContainerCause(&d, exit, r, log)
 	// sudo prints the latter
 	case exit.ExitCode() == exitNotFound, strings.HasSuffix(log, ic.Program+": command not found"):
@@ -70,7 +70,7 @@ func (b *builder) addCause(d *diag.Diagnostic, exit *exec.ExitError, log string)
 		// Image Customizer deletes its scratch files when it fails, so the disk need not be full any more.
 		d.Message += ", because a disk is full"
 		d.Help = freeSpace
-		if commands.Engine(b.list) != "" {
+		if calls.Engine(b.list) != "" {
 			d.Help = "free some space on the disk of the engine, or use another one with `-- " + ic.FlagBuildDir + " DIR`"
 		}
 		d.Help += "; if that disk has enough, a partition of the image is too small"
@@ -93,7 +93,7 @@ func isFull(dir string) bool {
 
 // lastGoodNote says where the image is that the build of r has set aside. It returns "" if there is none.
 func lastGoodNote(r Result) string {
-	previous := commands.PreviousImage(r.Output)
+	previous := calls.PreviousImage(r.Output)
 	if _, err := os.Lstat(previous); err != nil {
 		return ""
 	}

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"tailor/internal/work"
-	"tailor/render/internal/commands"
+	"tailor/render/internal/calls"
 )
 
 // The reasons of the builds that run whatever their records say.
@@ -21,21 +21,20 @@ const (
 // predict asks the script about each image, and sets its state to Current, Restorable or Outdated, the last with a
 // reason. A dry run ends with these states, and a real run starts from them.
 func (b *builder) predict(ctx context.Context) {
-	how := commands.Invocation{Mode: commands.ModeCheck, IsStale: b.IsStale}
+	how := calls.Invocation{Mode: calls.ModeCheck, IsStale: b.IsStale}
 	if b.DryRun {
 		scratch, remove := makeScratchDir()
 		defer remove()
 		how.Scratch = scratch
 	}
-	calls := b.list.Calls
-	statuses := make([]string, len(calls))
-	_ = work.Each(ctx, "checking images", len(calls), runtime.GOMAXPROCS(0), func(_, i int) { // Run checks ctx.Err
-		if commands.CloneOf(calls[i]) == "" {
-			statuses[i] = b.status(ctx, calls[i], how)
+	statuses := make([]string, len(b.list.Calls))
+	_ = work.Each(ctx, "checking images", len(b.list.Calls), runtime.GOMAXPROCS(0), func(_, i int) { // Run checks ctx.Err
+		if calls.CloneOf(b.list.Calls[i]) == "" {
+			statuses[i] = b.status(ctx, b.list.Calls[i], how)
 		}
 	})
-	for i, c := range calls { // parents come first
-		if commands.CloneOf(c) != "" {
+	for i, c := range b.list.Calls { // parents come first
+		if calls.CloneOf(c) != "" {
 			continue
 		}
 		if b.parentIn(c, Restorable) != "" {
@@ -59,17 +58,17 @@ func makeScratchDir() (dir string, remove func()) {
 
 // status returns the answer of the script for c. An image that an installed Image Customizer has built remains current
 // on a machine where tailor would have to use a container instead.
-func (b *builder) status(ctx context.Context, c commands.Call, how commands.Invocation) string {
+func (b *builder) status(ctx context.Context, c calls.Call, how calls.Invocation) string {
 	status := b.askScript(ctx, c, how)
-	if installed, ok := commands.Installed(c); ok && status != commands.StatusCurrent && exists(c.Output) &&
-		b.askScript(ctx, installed, how) == commands.StatusCurrent {
-		return commands.StatusCurrent
+	if installed, ok := calls.Installed(c); ok && status != calls.StatusCurrent && exists(c.Output) &&
+		b.askScript(ctx, installed, how) == calls.StatusCurrent {
+		return calls.StatusCurrent
 	}
 	return status
 }
 
-func (b *builder) askScript(ctx context.Context, c commands.Call, how commands.Invocation) string {
-	out, _ := exec.CommandContext(ctx, "sh", commands.ShellArgs(b.list, c, how)...).Output() // a build shows the error
+func (b *builder) askScript(ctx context.Context, c calls.Call, how calls.Invocation) string {
+	out, _ := exec.CommandContext(ctx, "sh", calls.ShellArgs(b.list, c, how)...).Output() // a build shows the error
 	return strings.TrimSuffix(string(out), "\n")
 }
 
@@ -78,13 +77,13 @@ func (b *builder) askScript(ctx context.Context, c commands.Call, how commands.I
 func (b *builder) setPrediction(i int, status string) {
 	c := b.list.Calls[i]
 	r := &b.results[i]
-	isUsable := status == commands.StatusCurrent || status == commands.StatusRestore
+	isUsable := status == calls.StatusCurrent || status == calls.StatusRestore
 	switch parent := b.parentIn(c, Outdated); {
 	case isUsable && parent != "":
 		r.Reason = parentReason(parent)
-	case status == commands.StatusRestore:
+	case status == calls.StatusRestore:
 		r.State = Restorable
-	case status == commands.StatusCurrent:
+	case status == calls.StatusCurrent:
 		r.State = Current
 		r.Size, _ = imageSize(c.Output)
 	default:
@@ -94,9 +93,9 @@ func (b *builder) setPrediction(i int, status string) {
 
 // parentIn returns the slug of an image that c is made from and that is in one of states, or "". It ignores parents
 // that have no call.
-func (b *builder) parentIn(c commands.Call, states ...State) string {
-	for _, slug := range commands.MadeFrom(c) {
-		if calls := b.indexesBySlug[slug]; len(calls) > 0 && slices.Contains(states, b.results[calls[0]].State) {
+func (b *builder) parentIn(c calls.Call, states ...State) string {
+	for _, slug := range calls.MadeFrom(c) {
+		if at := b.indexesBySlug[slug]; len(at) > 0 && slices.Contains(states, b.results[at[0]].State) {
 			return slug
 		}
 	}

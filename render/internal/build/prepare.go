@@ -20,7 +20,7 @@ import (
 	"tailor/internal/shell"
 	"tailor/internal/source"
 	"tailor/render"
-	"tailor/render/internal/commands"
+	"tailor/render/internal/calls"
 	"tailor/render/output"
 )
 
@@ -28,7 +28,7 @@ import (
 
 // prepare reports whether the builds can start, and creates their directories. In a dry run, it only warns.
 func (b *builder) prepare(ctx context.Context) bool {
-	if b.countInState(Outdated) > 0 && b.checkProgram(ctx) && commands.Engine(b.list) != "" && !b.DryRun {
+	if b.countInState(Outdated) > 0 && b.checkProgram(ctx) && calls.Engine(b.list) != "" && !b.DryRun {
 		b.checkEngine(ctx)
 	}
 	b.checkZstd()
@@ -52,7 +52,7 @@ func (b *builder) checkProgram(ctx context.Context) bool {
 	name := strings.Fields(b.Program.Value)[0]
 	isPlain, _ := regexp.MatchString(`^[\w./+-]+$`, name)
 	if !isPlain || exec.CommandContext(ctx, "sh", "-c", `command -v -- "$1"`, "sh", name).Run() == nil {
-		name = commands.MissingProgram(b.list)
+		name = calls.MissingProgram(b.list)
 	}
 	if name == "" {
 		return true
@@ -68,13 +68,13 @@ func (b *builder) checkProgram(ctx context.Context) bool {
 // checkZstd reports that zstd is missing, if an outdated image needs it. In a dry run, that is a warning.
 func (b *builder) checkZstd() {
 	for i, c := range b.list.Calls {
-		if b.results[i].State != Outdated || !commands.NeedsZstd(c) {
+		if b.results[i].State != Outdated || !calls.NeedsZstd(c) {
 			continue
 		}
 		if _, err := exec.LookPath("zstd"); err == nil || errors.Is(err, exec.ErrDot) {
 			return
 		}
-		d := diag.New(render.CodeNoProgram, commands.ZstdSetting(c), "cannot find the program `zstd`",
+		d := diag.New(render.CodeNoProgram, calls.ZstdSetting(c), "cannot find the program `zstd`",
 			"install the package `zstd`, or remove `compression`")
 		if b.DryRun {
 			d.Severity = diag.Warning
@@ -87,7 +87,7 @@ func (b *builder) missingProgramError(message string) diag.Diagnostic {
 	d := diag.New(render.CodeNoProgram, b.Program.Span, message,
 		"install Image Customizer and name it with `--ic`, or write `--ic docker` to use its container")
 	switch {
-	case commands.Engine(b.list) != "":
+	case calls.Engine(b.list) != "":
 		d.Help = "install it, or name another engine or Image Customizer itself with `--ic`"
 		return d
 	case b.Program.Value == ic.Program && b.Program.Span.IsZero():
@@ -129,7 +129,7 @@ func (b *builder) checkWritable() bool {
 			continue
 		}
 		log := b.logOf(i)
-		cell := filepath.Dir(commands.RecordOf(b.list, c))
+		cell := filepath.Dir(calls.RecordOf(b.list, c))
 		for _, name := range []string{log, filepath.Dir(log), records, filepath.Dir(cell), cell} {
 			if err := unix.Access(name, unix.W_OK); err != nil && !errors.Is(err, fs.ErrNotExist) {
 				b.report.Add(b.writeError(name, err))

@@ -10,21 +10,21 @@ import (
 
 	"tailor/internal/diag"
 	"tailor/internal/layout"
-	"tailor/render/internal/commands"
+	"tailor/render/internal/calls"
 )
 
 // The script knows only that a digest has changed. To say what is behind that, tailor keeps the parts of the digest in
 // a file beside the record. The file decides nothing: without it, only the reason is less precise.
 
-func (b *builder) partsFile(c commands.Call) string { return b.besideRecord(c, layout.PartsSuffix) }
+func (b *builder) partsFile(c calls.Call) string { return b.besideRecord(c, layout.PartsSuffix) }
 
 // saveParts stores the parts of the digest of c, whose image is up to date, unless they are stored already.
-func (b *builder) saveParts(c commands.Call) {
+func (b *builder) saveParts(c calls.Call) {
 	name := b.partsFile(c)
 	if hasPrefix(name, `{"digest":"`+c.Digest) {
 		return
 	}
-	if text, err := json.Marshal(commands.PartsOf(c)); err == nil {
+	if text, err := json.Marshal(calls.PartsOf(c)); err == nil {
 		store(name, string(text)+"\n")
 	}
 }
@@ -42,16 +42,16 @@ func hasPrefix(name, prefix string) bool {
 }
 
 // explain returns the reason to build c. status is the answer of the script, which is made more precise if possible.
-func (b *builder) explain(c commands.Call, status string) string {
-	if status != commands.StatusOtherDigest {
+func (b *builder) explain(c calls.Call, status string) string {
+	if status != calls.StatusOtherDigest {
 		return diag.Clean(cmp.Or(status, "the check failed"))
 	}
-	var then commands.DigestParts
+	var then calls.DigestParts
 	text, _ := os.ReadFile(b.partsFile(c))
-	if json.Unmarshal(text, &then) != nil || !hasPrefix(commands.RecordOf(b.list, c), then.Digest+" ") {
+	if json.Unmarshal(text, &then) != nil || !hasPrefix(calls.RecordOf(b.list, c), then.Digest+" ") {
 		return status // make or ninja has built the image
 	}
-	now := commands.PartsOf(c)
+	now := calls.PartsOf(c)
 	files := differingKeys(then.Files, now.Files)
 	parents := differingKeys(then.Parents, now.Parents)
 	switch {

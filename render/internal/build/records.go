@@ -9,14 +9,14 @@ import (
 
 	"tailor/internal/dirlock"
 	"tailor/internal/layout"
-	"tailor/render/internal/commands"
+	"tailor/render/internal/calls"
 )
 
 // This file has what `tailor build` itself keeps among the records of the script.
 
 // besideRecord returns the path of the file that has the name of the record of c, but ends in suffix.
-func (b *builder) besideRecord(c commands.Call, suffix string) string {
-	return strings.TrimSuffix(commands.RecordOf(b.list, c), layout.RecordSuffix) + suffix
+func (b *builder) besideRecord(c calls.Call, suffix string) string {
+	return strings.TrimSuffix(calls.RecordOf(b.list, c), layout.RecordSuffix) + suffix
 }
 
 // store replaces a file among the records in one step, if it can. No build depends on such a file.

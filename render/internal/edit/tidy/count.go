@@ -13,9 +13,10 @@ var overrideKeys = []string{
 	directives.KeySet, directives.KeyReplace, directives.KeyUnset, directives.KeyRemove, directives.KeyMerge,
 }
 
-// manualDirectives returns an identifying string for each directive in value that expresses a choice of its author: a
-// file, a priority or an order, as opposed to an override or a list edit. No step may lose one.
-func manualDirectives(value *node) (all []string) {
+// directivesToPreserve lists the directives in value that tidying must not remove, such as `$include` and `$force`.
+// Unlike an override or a list edit, they express a choice of their author: a file, a priority or an order. Each entry
+// has the name and the operand, so that the lists from before and after a step can be compared.
+func directivesToPreserve(value *node) (all []string) {
 	plain := []string{directives.KeyPrepend, directives.KeyInsert, directives.KeyAppend, directives.KeyMatch}
 	walk(value, func(n *node) {
 		for _, e := range n.Entries {

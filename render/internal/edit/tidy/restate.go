@@ -109,7 +109,7 @@ func (w writer) rewrite(s subtree) *node {
 	case s.isMergedByKey():
 		// A map such as `os:`. Each key is a subtree of its own.
 		return w.rewriteEntries(s)
-	case reachesGoal && len(manualDirectives(s.written)) > 0:
+	case reachesGoal && len(directivesToPreserve(s.written)) > 0:
 		// A person chose this form, as in `storage: { $include: ab.yaml }`, and it is still right.
 		return s.written
 	case reachesGoal && directives.Displaces(s.written) && s.inheritedNow != nil &&

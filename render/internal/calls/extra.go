@@ -1,0 +1,171 @@
+package calls
+
+import (
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"tailor/internal/diag"
+	"tailor/internal/ic"
+	"tailor/internal/template"
+	"tailor/internal/yamltree"
+	"tailor/render"
+)
+
+// extraFlag is a flag among the user's arguments after `--`. value is meaningless for a flag that takes none.
+type extraFlag struct {
+	name, value string
+	words       []string // the flag and the arguments up to the next flag, verbatim
+	at          diag.Label
+}
+
+func (f extraFlag) setsBaseImage() bool { return f.name == ic.FlagImageFile || f.name == ic.FlagImage }
+
+// inputPaths returns the files and directories that f tells Image Customizer to read.
+func (f extraFlag) inputPaths() (names []string) {
+	switch f.name {
+	case ic.FlagImageFile, ic.FlagToolsDir:
+		return []string{f.value}
+	case ic.FlagRPMSource:
+		for name := range strings.SplitSeq(strings.ReplaceAll(f.value, `\,`, "\x00"), ",") {
+			names = append(names, strings.ReplaceAll(name, "\x00", ","))
+		}
+	}
+	return names
+}
+
+// effectiveWords returns the words of f that can change the image. The directories of its inputs are left out,
+// because the record has the content of each input, or its whole path if it does not exist on this machine.
+func (f extraFlag) effectiveWords() []string {
+	names := f.inputPaths()
+	if len(names) == 0 || len(f.words) > 2 {
+		return f.words[min(neutralWords(f.words[0]), len(f.words)):]
+	}
+	words := []string{f.name}
+	for _, name := range names {
+		words = append(words, filepath.Base(name))
+	}
+	return words
+}
+
+// neutralWords returns how many words, starting with word, make up a flag that does not change the image. That is 0
+// for any other word.
+func neutralWords(word string) int {
+	name, _, isJoined := strings.Cut(word, "=")
+	values, isNeutral := ic.NeutralFlags[name]
+	switch {
+	case !isNeutral:
+		return 0
+	case isJoined:
+		return 1
+	}
+	return 1 + values
+}
+
+// parseExtraFlags groups args into flags. The first argument starts a flag, and so does each one that begins with `--`.
+func parseExtraFlags(args []render.Arg) []extraFlag {
+	var flags []extraFlag
+	for i, arg := range args {
+		name, value, joined := strings.Cut(arg.Value, "=")
+		if !joined && i+1 < len(args) {
+			value = args[i+1].Value
+		}
+		if strings.HasPrefix(name, "--") || flags == nil {
+			flags = append(flags, extraFlag{name: name, value: value, at: diag.Label{Span: arg.Span}})
+		}
+		flags[len(flags)-1].words = append(flags[len(flags)-1].words, arg.Value)
+	}
+	return flags
+}
+
+// cellFlags returns the flags that the cell gets apart from those after `--`: its build directory below
+// BuildDirBase, and its `extraParams`.
+func (c *callBuilder) cellFlags() (flags []extraFlag) {
+	if c.BuildDirBase != "" {
+		dir := argPath(c.BuildDirBase, c.Output.Slug)
+		c.call.buildDir = dir
+		flags = append(flags, extraFlag{name: ic.FlagBuildDir, value: dir, words: []string{ic.FlagBuildDir, dir}})
+	}
+	for _, item := range c.ExtraParams.List() {
+		word := item.Get("param").Value
+		if value := getNonNull(item, "value"); value != nil {
+			word += "=" + value.Value
+		}
+		name, value, _ := strings.Cut(word, "=")
+		flags = append(flags, extraFlag{name, value, []string{word}, labelOf(item.Get("param"))})
+	}
+	return flags
+}
+
+// expandExtraArgs returns the arguments after `--` with the `${name}`s of the cell expanded. Unknown names are left as
+// they are, because they may be meant for Image Customizer or a wrapper.
+func (c *callBuilder) expandExtraArgs() []render.Arg {
+	args := slices.Clone(c.options.Extra)
+	for i, arg := range args {
+		if !template.Is(arg.Value) {
+			continue
+		}
+		names := c.Cell.OutputNames(c.Output)
+		args[i].Value = template.ExpandKnown(arg.Value, func(name string) (string, bool) {
+			value, faults := names.Fill(yamltree.NewString(template.Ref(name), yamltree.DoubleQuoted, arg.Span), "")
+			return value.Value, len(faults) == 0
+		})
+		if args[i].Value != arg.Value && strings.ContainsFunc(args[i].Value, breaksLine) {
+			c.reportUnbuildable(ic.CodeArgument, diag.Label{Span: arg.Span},
+				"after `${...}` is substituted, the argument has a line break or another control character",
+				"write the value of the param on one line")
+		}
+	}
+	return args
+}
+
+// findExtraFlag returns the last flag called name in c.extraFlags, or nil.
+func (c *callBuilder) findExtraFlag(name string) *extraFlag {
+	for i, f := range slices.Backward(c.extraFlags) {
+		if f.name == name {
+			return &c.extraFlags[i]
+		}
+	}
+	return nil
+}
+
+// isForOtherCalls reports whether this call should drop f: f sets the base image although a selected parent provides
+// it, or f is meant for an image with another operation. It considers all images of the workspace, not only the
+// selected ones, because each job of a pipeline gets the same flags.
+func (c *callBuilder) isForOtherCalls(f extraFlag) bool {
+	anyOtherOp := func(test func(*ic.Operation) bool) bool {
+		return slices.ContainsFunc(c.w.Images, func(img *render.Image) bool {
+			return img.Operation != c.op.Name && test(ic.OperationNamed(img.Operation))
+		})
+	}
+	switch {
+	case f.setsBaseImage() && c.parent != nil && c.selected[c.parent.Output.Slug]:
+		return true
+	case c.op.Rejects(f.name):
+		return anyOtherOp(func(op *ic.Operation) bool { return op.Accepts(f.name) })
+	}
+	preview := c.previewFor(f.name)
+	return preview != "" && c.chain.lacksPreview(preview) &&
+		anyOtherOp(func(op *ic.Operation) bool { return slices.Contains(op.Required, f.name) })
+}
+
+// checkReservedFlags returns an error for each flag after `--` that tailor must set for each cell: the config, the
+// format and the output. Such a flag would give all calls the same value.
+func (p *Planner) checkReservedFlags() []diag.Diagnostic {
+	const images = "use `--images-dir` to choose where the images are written"
+	helps := map[string]string{
+		ic.FlagConfig: "use `--output-dir` to say where the configs are",
+		ic.FlagFormat: "set the format in `outputs`",
+		ic.FlagOutput: images, ic.FlagOutputAlias: images,
+	}
+	if p.BuildDirBase != "" {
+		helps[ic.FlagBuildDir] = "remove it, or remove `--build-dir-base`"
+	}
+	var out []diag.Diagnostic
+	for _, f := range p.extra {
+		if help := helps[f.name]; help != "" {
+			out = append(out, newError(ic.CodeArgument, f.at, "tailor sets `"+f.name+"` itself for each cell", help))
+		}
+	}
+	return out
+}
