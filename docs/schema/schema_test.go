@@ -1,7 +1,9 @@
 package schema_test
 
 import (
+	"bytes"
 	"encoding/json"
+	"io/fs"
 	"os"
 	"strings"
 	"testing"
@@ -100,6 +102,21 @@ func TestCompletes(t *testing.T) {
 			if others, _ := d.Others.(map[string]any); others["$ref"] == "#/definitions/"+name {
 				t.Errorf("%s leads into itself: write `patternProperties: { \"\": ... }`", name)
 			}
+		}
+	}
+}
+
+// TestFS checks that FS has each schema as NAME.json, and nothing else.
+func TestFS(t *testing.T) {
+	t.Parallel()
+	entries, err := fs.ReadDir(schema.FS(), ".")
+	if err != nil || len(entries) != len(schema.Names) {
+		t.Errorf("FS has %v, want one file for each of %v: %v", entries, schema.Names, err)
+	}
+	for _, name := range schema.Names {
+		text, err := fs.ReadFile(schema.FS(), name+".json")
+		if err != nil || !bytes.Equal(text, schema.Text(name)) {
+			t.Errorf("%s.json is not the schema %s: %v", name, name, err)
 		}
 	}
 }
