@@ -6,8 +6,8 @@ import (
 	"tailor/render/engine"
 )
 
-func (s *run) absorb(ctx context.Context) error {
-	o := engine.AbsorbOptions{Files: s.posArgs, OutputDir: s.flagValue("output-dir"), DryRun: s.isOn("dry-run")}
-	o.Force = s.isOn("force")
-	return s.printSummary(engine.Absorb(ctx, s.editOptions(), o))
+func (inv *invocation) absorb(ctx context.Context) error {
+	o := engine.AbsorbOptions{Files: inv.posArgs, OutputDir: inv.flagValue("output-dir"), DryRun: inv.isOn("dry-run")}
+	o.Force = inv.isOn("force")
+	return inv.printSummary(engine.Absorb(ctx, inv.editOptions(), o))
 }

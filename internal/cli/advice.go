@@ -14,7 +14,7 @@ import (
 
 // printFixSteps prints the commands that make a failed `--check` pass, in the order in which to run them. foreign is
 // the number of files that tailor did not write.
-func (s *run) printFixSteps(r *engine.Rendered, foreign int) {
+func (inv *invocation) printFixSteps(r *engine.Rendered, foreign int) {
 	filesByState := map[output.State][]string{}
 	var conflicted []string
 	for _, d := range r.Drifts {
@@ -26,28 +26,28 @@ func (s *run) printFixSteps(r *engine.Rendered, foreign int) {
 			filesByState[d.State] = append(filesByState[d.State], filepath.Join(r.Dir, d.Path))
 		}
 	}
-	hasQuestions := s.printQuestions(r)
+	hasQuestions := inv.printQuestions(r)
 	deleted := filesByState[output.FileDeleted]
-	s.printStep("deleted", deleted, "to remove the variant too, run `"+s.commandForExport("absorb", deleted...)+"`")
+	inv.printStep("deleted", deleted, "to remove the variant too, run `"+inv.commandForExport("absorb", deleted...)+"`")
 	if !hasQuestions && len(conflicted)+len(filesByState[output.FileEdited])+len(filesByState[output.BothChanged]) == 0 {
 		also := ""
 		if foreign > 0 {
 			also = ", and overwrites " + diag.Count(foreign, "file") + " that tailor did not write"
 		}
-		s.printNote(s.fixCommand(foreign > 0) + " brings it up to date" + also)
+		inv.printNote(inv.fixCommand(foreign > 0) + " brings it up to date" + also)
 		return
 	}
-	s.printStep("merge conflict", conflicted, "resolve the conflict, and run this command again")
-	absorb := "`" + s.commandForExport("absorb") + "`"
-	s.printStep("edited", filesByState[output.FileEdited], "run "+absorb+" to apply the edits to the sources")
-	s.printStep("edited and out of date", filesByState[output.BothChanged], "run "+absorb+" to merge both changes")
+	inv.printStep("merge conflict", conflicted, "resolve the conflict, and run this command again")
+	absorb := "`" + inv.commandForExport("absorb") + "`"
+	inv.printStep("edited", filesByState[output.FileEdited], "run "+absorb+" to apply the edits to the sources")
+	inv.printStep("edited and out of date", filesByState[output.BothChanged], "run "+absorb+" to merge both changes")
 	outdated := slices.Concat(filesByState[output.SourcesChanged], deleted, filesByState[output.NeverExported])
-	s.printStep("out of date", outdated, "after that, run "+s.fixCommand(false))
+	inv.printStep("out of date", outdated, "after that, run "+inv.fixCommand(false))
 }
 
 // printQuestions prints each case in which the user must choose between an exported config and its sources, with a
 // command for either choice. It reports whether there was such a case.
-func (s *run) printQuestions(r *engine.Rendered) bool {
+func (inv *invocation) printQuestions(r *engine.Rendered) bool {
 	var firstByQuestion []output.Drift
 	files := map[string][]string{}
 	for _, d := range r.Drifts {
@@ -58,7 +58,7 @@ func (s *run) printQuestions(r *engine.Rendered) bool {
 	}
 	for _, d := range firstByQuestion {
 		all := files[d.Question]
-		forSources := s.commandForExport("export", append([]string{"--force"}, all...)...)
+		forSources := inv.commandForExport("export", append([]string{"--force"}, all...)...)
 		if d.State == output.NoCell {
 			forSources = shell.JoinForPrompt(append([]string{"rm"}, all...))
 		}
@@ -66,40 +66,40 @@ func (s *run) printQuestions(r *engine.Rendered) bool {
 		if d.Text == nil {
 			subject = "deletion"
 		}
-		s.printStep("needs your decision", all, append(strings.Split(d.Question, "\n"),
-			"if the "+subject+" is right, run `"+s.commandForExport("absorb", append([]string{"--force"}, all...)...)+"`",
+		inv.printStep("needs your decision", all, append(strings.Split(d.Question, "\n"),
+			"if the "+subject+" is right, run `"+inv.commandForExport("absorb", append([]string{"--force"}, all...)...)+"`",
 			"if the sources are right, run `"+forSources+"`")...)
 	}
 	return len(firstByQuestion) > 0
 }
 
 // printStep prints title and the first three files, and then lines, indented. It prints nothing if files is empty.
-func (s *run) printStep(title string, files []string, lines ...string) {
+func (inv *invocation) printStep(title string, files []string, lines ...string) {
 	if len(files) == 0 {
 		return
 	}
-	s.printNote(title + ": " + diag.Clean(diag.JoinFirst(3, files)))
+	inv.printNote(title + ": " + diag.Clean(diag.JoinFirst(3, files)))
 	for _, line := range lines {
-		s.printNote("  " + diag.Clean(line))
+		inv.printNote("  " + diag.Clean(line))
 	}
 }
 
 // commandForExport returns the line `tailor command args...` for a shell, with the `--manifest` and `--output-dir` of
 // this run.
-func (s *run) commandForExport(command string, args ...string) string {
+func (inv *invocation) commandForExport(command string, args ...string) string {
 	words := append([]string{"tailor", command}, args...)
-	for _, flag := range []string{"manifest", "output-dir"} {
-		if value := s.flagValue(flag); value != "" {
-			words = append(words, "--"+flag, value)
+	for _, flag := range []flagName{"manifest", "output-dir"} {
+		if value := inv.flagValue(flag); value != "" {
+			words = append(words, flag.dashed(), value)
 		}
 	}
 	return shell.JoinForPrompt(words)
 }
 
 // fixCommand returns the user's command line without `--check`, in backquotes. If force is true, it adds `--force`.
-func (s *run) fixCommand(force bool) string {
-	if force && !s.isOn("force") {
-		return s.line.suggest(s.line.replacing("check", "--force")...)
+func (inv *invocation) fixCommand(force bool) string {
+	if force && !inv.isOn("force") {
+		return inv.line.suggest(inv.line.replacing("check", "--force")...)
 	}
-	return s.line.suggest(s.line.replacing("check")...)
+	return inv.line.suggest(inv.line.replacing("check")...)
 }

@@ -11,9 +11,9 @@ import (
 )
 
 // printCheckSummary prints the result of `--check`. If anything differs, it ends with the commands that fix that.
-func (s *run) printCheckSummary(r *engine.Rendered) {
+func (inv *invocation) printCheckSummary(r *engine.Rendered) {
 	sameData, foreign := 0, 0
-	s.printCounts(r.Changes, func(ch *output.Change) string {
+	inv.printCounts(r.Changes, func(ch *output.Change) string {
 		switch {
 		case ch.SameData:
 			sameData++
@@ -24,27 +24,29 @@ func (s *run) printCheckSummary(r *engine.Rendered) {
 		return ch.Status.String()
 	}, "unchanged", "changed", "missing", "edited", "foreign", "stale")
 	if sameData > 0 {
-		s.printNote("formatted differently, but with the same data: " + diag.Count(sameData, "config"))
+		inv.printNote("formatted differently, but with the same data: " + diag.Count(sameData, "config"))
 	}
-	if s.hasDifferences {
-		s.printFixSteps(r, foreign)
+	if inv.hasDifferences {
+		inv.printFixSteps(r, foreign)
 	}
 }
 
 // printWriteSummary prints the result of a render or export: each file with `--verbose`, and then the counts. Unless
 // full is true, it omits the counts and the unchanged files.
-func (s *run) printWriteSummary(r *engine.Rendered, full bool) {
-	if s.isOn("verbose") {
-		printFileActions(s.err, r.Changes, r.Dir, full)
+func (inv *invocation) printWriteSummary(r *engine.Rendered, full bool) {
+	if inv.isOn("verbose") {
+		printFileActions(inv.err, r.Changes, r.Dir, full)
 	}
-	if full && !s.isOn("quiet") {
-		s.printCounts(r.Changes, fileAction, "written", "unchanged", "pruned")
+	if full && !inv.isOn("quiet") {
+		inv.printCounts(r.Changes, fileAction, "written", "unchanged", "pruned")
 	}
 }
 
 // printCounts prints a row for each image, and one for the assets unless they are all unchanged. A row counts the files
 // in each of categories; classify returns the category of a file.
-func (s *run) printCounts(changes *output.Changes, classify func(*output.Change) string, categories ...string) {
+func (inv *invocation) printCounts(
+	changes *output.Changes, classify func(*output.Change) string, categories ...string,
+) {
 	var images []string
 	counts := map[string]map[string]int{"": {}} // by image ("" for assets) and category
 	for _, ch := range changes.Files {
@@ -73,7 +75,7 @@ func (s *run) printCounts(changes *output.Changes, classify func(*output.Change)
 			t.Add(row...)
 		}
 	}
-	s.printNote(t.String())
+	inv.printNote(t.String())
 }
 
 // printFileActions prints what was done, or would be done, with each file below dir. It skips unchanged files unless

@@ -7,31 +7,31 @@ import (
 	"tailor/render/engine"
 )
 
-func (s *run) clean(ctx context.Context) error {
+func (inv *invocation) clean(ctx context.Context) error {
 	verb := "deleted"
 	summary := "freed "
-	if s.isOn("dry-run") {
+	if inv.isOn("dry-run") {
 		verb = "would delete"
 		summary = "would free "
 	}
-	deleted, ok := callEngine(ctx, s, engine.Clean, engine.CleanOptions{
-		Images: s.flagValue("images-dir"), Logs: s.flagValue("log-dir"), Program: s.imageCustomizer(),
-		Old: s.isOn("old"), DryRun: s.isOn("dry-run"),
+	deleted, ok := callEngine(ctx, inv, engine.Clean, engine.CleanOptions{
+		Images: inv.flagValue("images-dir"), Logs: inv.flagValue("log-dir"), Program: inv.imageCustomizer(),
+		Old: inv.isOn("old"), DryRun: inv.isOn("dry-run"),
 	})
 	var total int64
 	for _, d := range deleted {
 		total += d.Size
-		if !s.isOn("quiet") || s.isOn("dry-run") {
-			s.printText(fmt.Sprintf("%s %9s  %s\n", verb, formatSize(d.Size), d.Path))
+		if !inv.isOn("quiet") || inv.isOn("dry-run") {
+			inv.printText(fmt.Sprintf("%s %9s  %s\n", verb, formatSize(d.Size), d.Path))
 		}
 	}
-	_ = s.out.Flush() // the writer keeps the error for the final Flush
+	_ = inv.out.Flush() // the writer keeps the error for the final Flush
 	switch {
-	case s.isOn("quiet"):
+	case inv.isOn("quiet"):
 	case len(deleted) > 0:
-		s.printNote(summary + formatSize(total))
+		inv.printNote(summary + formatSize(total))
 	case ok:
-		s.printNote("nothing to delete")
+		inv.printNote("nothing to delete")
 	}
 	return nil
 }

@@ -18,8 +18,8 @@ import (
 	"tailor/render/engine"
 )
 
-func (s *run) completion(context.Context) error {
-	fmt.Fprint(s.out, shell.Script(s.posArgs[0].Value))
+func (inv *invocation) completion(context.Context) error {
+	fmt.Fprint(inv.out, shell.Script(inv.posArgs[0].Value))
 	return nil
 }
 
@@ -38,7 +38,7 @@ func printCompletions(args []string, out io.Writer) {
 		return
 	}
 	answer := make(chan shell.Answer, 1)
-	go func() { answer <- newRun(request.Words, Streams{}).complete(request) }()
+	go func() { answer <- newInvocation(request.Words, Streams{}).complete(request) }()
 	select {
 	case a := <-answer:
 		_ = request.Print(out, a)
@@ -46,97 +46,97 @@ func printCompletions(args []string, out io.Writer) {
 	}
 }
 
-// complete returns the candidates for request.Current. s must have been created from request.Words.
-func (s *run) complete(request shell.Request) shell.Answer {
-	s.changeDirectory()
+// complete returns the candidates for request.Current. inv must have been created from request.Words.
+func (inv *invocation) complete(request shell.Request) shell.Answer {
+	inv.changeDirectory()
 	current := request.Current
 	name, value, joined := strings.Cut(current, "=")
-	switch isFlag := strings.HasPrefix(current, "-") && s.line.argsBeforeDashes < 0; {
+	switch isFlag := strings.HasPrefix(current, "-") && inv.line.argsBeforeDashes < 0; {
 	case request.Redirect:
 		return shell.Answer{Files: true}
-	case s.line.awaitsValue:
-		return s.completeValue(s.line.flags[len(s.line.flags)-1].typed.Value, current)
+	case inv.line.awaitsValue:
+		return inv.completeValue(inv.line.flags[len(inv.line.flags)-1].typed.Value, current)
 	case isFlag && joined:
-		a := s.completeValue(name, value)
+		a := inv.completeValue(name, value)
 		for i := range a.Candidates {
 			a.Candidates[i].Text = name + "=" + a.Candidates[i].Text
 		}
 		return a
 	case isFlag:
-		return s.completeFlag(current)
-	case s.line.command.Value == "":
+		return inv.completeFlag(current)
+	case inv.line.command.Value == "":
 		var candidates []shell.Candidate
-		for _, other := range s.commands {
+		for _, other := range inv.commands {
 			summary, _ := other.helpText()
 			candidates = append(candidates, shell.Candidate{Text: other.Name, Note: summary})
 		}
 		return shell.Matching(candidates, current)
 	}
-	return s.completePosArg(current)
+	return inv.completePosArg(current)
 }
 
 // completePosArg completes a positional argument, according to what the command expects at its position.
-func (s *run) completePosArg(current string) shell.Answer {
-	if s.cmd.completeArg != nil {
-		return s.cmd.completeArg(current)
+func (inv *invocation) completePosArg(current string) shell.Answer {
+	if inv.cmd.completeArg != nil {
+		return inv.cmd.completeArg(current)
 	}
-	return s.completeBySpec(current)
+	return inv.completeBySpec(current)
 }
 
 // completeBySpec completes a positional argument from the argSpecs of the command.
-func (s *run) completeBySpec(current string) shell.Answer {
-	specs := s.cmd.argSpecs
-	n := len(s.posArgs)
+func (inv *invocation) completeBySpec(current string) shell.Answer {
+	specs := inv.cmd.argSpecs
+	n := len(inv.posArgs)
 	if n < len(specs) || len(specs) > 0 && specs[len(specs)-1].repeats {
-		return s.completeKind(strings.Join(specs[min(n, len(specs)-1)].choices(), "|"), current)
+		return inv.completeKind(strings.Join(specs[min(n, len(specs)-1)].choices(), "|"), current)
 	}
 	return shell.Answer{}
 }
 
 // completeExplain completes an image or a slug and, after the first of these, also a path in the config.
-func (s *run) completeExplain(current string) shell.Answer {
-	if len(s.posArgs) > 0 {
-		if a := s.completeKind("KEY", current); len(a.Candidates) > 0 {
+func (inv *invocation) completeExplain(current string) shell.Answer {
+	if len(inv.posArgs) > 0 {
+		if a := inv.completeKind("KEY", current); len(a.Candidates) > 0 {
 			return a
 		}
 	}
-	return s.completeKind("IMAGE|SLUG", current)
+	return inv.completeKind("IMAGE|SLUG", current)
 }
 
 // completeAdd completes the words after `tailor add axis` and the like.
-func (s *run) completeAdd(current string) shell.Answer {
-	if len(s.posArgs) == 0 {
-		return s.completeBySpec(current)
+func (inv *invocation) completeAdd(current string) shell.Answer {
+	if len(inv.posArgs) == 0 {
+		return inv.completeBySpec(current)
 	}
-	kind := map[string]string{"axis": "AXIS", "fragment": "AXIS=VALUE[,VALUE]"}[s.posArgs[0].Value]
-	if kind == "" || kind == "AXIS" && len(s.posArgs) > 2 {
+	kind := map[string]string{"axis": "AXIS", "fragment": "AXIS=VALUE[,VALUE]"}[inv.posArgs[0].Value]
+	if kind == "" || kind == "AXIS" && len(inv.posArgs) > 2 {
 		return shell.Answer{}
 	}
-	a := s.completeKind(kind, current)
-	if len(s.posArgs) == 1 {
-		a.Candidates = append(s.completeKind("IMAGE", current).Candidates, a.Candidates...)
+	a := inv.completeKind(kind, current)
+	if len(inv.posArgs) == 1 {
+		a.Candidates = append(inv.completeKind("IMAGE", current).Candidates, a.Candidates...)
 	}
 	return a
 }
 
 // completeVariant completes the `[IMAGE] AXIS=VALUE` of `tailor rename` and `tailor remove`.
-func (s *run) completeVariant(current string) shell.Answer {
-	if len(s.posArgs) > 1 || len(s.posArgs) == 1 && strings.Contains(s.posArgs[0].Value, "=") {
+func (inv *invocation) completeVariant(current string) shell.Answer {
+	if len(inv.posArgs) > 1 || len(inv.posArgs) == 1 && strings.Contains(inv.posArgs[0].Value, "=") {
 		return shell.Answer{}
 	}
-	a := s.completeKind("AXIS=VALUE[,...]", current)
-	if len(s.posArgs) == 0 {
-		a.Candidates = append(s.completeKind("IMAGE", current).Candidates, a.Candidates...)
+	a := inv.completeKind("AXIS=VALUE[,...]", current)
+	if len(inv.posArgs) == 0 {
+		a.Candidates = append(inv.completeKind("IMAGE", current).Candidates, a.Candidates...)
 	}
 	return a
 }
 
 // completeFlag completes the name of a flag. It omits flags that are on the line already, unless they may be repeated.
-func (s *run) completeFlag(current string) shell.Answer {
+func (inv *invocation) completeFlag(current string) shell.Answer {
 	var candidates []shell.Candidate
-	for _, f := range s.cmd.listedFlags {
+	for _, f := range inv.cmd.listedFlags {
 		long, short := flagNames(f)
-		if _, repeats := f.(*ucli.StringSliceFlag); len(s.line.values(long)) > 0 && !repeats {
+		if _, repeats := f.(*ucli.StringSliceFlag); len(inv.line.values(longName(f))) > 0 && !repeats {
 			continue
 		}
 		note := flagDescription(f)
@@ -150,10 +150,10 @@ func (s *run) completeFlag(current string) shell.Answer {
 
 // completeValue completes the value of the flag name, such as `--format`. If the line has no command yet, the flag may
 // belong to any command.
-func (s *run) completeValue(name, current string) shell.Answer {
-	f := s.cmd.findFlag(name)
-	if s.line.command.Value == "" {
-		f = s.findAnyFlag(name)
+func (inv *invocation) completeValue(name, current string) shell.Answer {
+	f := inv.cmd.findFlag(name)
+	if inv.line.command.Value == "" {
+		f = inv.findAnyFlag(name)
 	}
 	switch {
 	case f == nil:
@@ -161,14 +161,14 @@ func (s *run) completeValue(name, current string) shell.Answer {
 	case allowedValues(f) != nil:
 		return shell.Matching(shell.ToCandidates(allowedValues(f)), current)
 	case name == "--path":
-		return s.completeKind("KEY", current)
+		return inv.completeKind("KEY", current)
 	}
-	return s.completeKind(placeholder(f), current)
+	return inv.completeKind(placeholder(f), current)
 }
 
 // completeKind completes a word by its placeholder in the help, such as `SLUG` or `REV|DIR`. A lowercase kind lists the
 // allowed words, as in `bash|zsh|fish`.
-func (s *run) completeKind(kind, current string) (a shell.Answer) {
+func (inv *invocation) completeKind(kind, current string) (a shell.Answer) {
 	switch {
 	case kind == "FILE" || kind == "PATH":
 		return shell.Answer{Files: true}
@@ -178,8 +178,8 @@ func (s *run) completeKind(kind, current string) (a shell.Answer) {
 		return shell.Matching(shell.ToCandidates(strings.Split(kind, "|")), current)
 	}
 	o := engine.Options{
-		Workspace: s.line.lastValue("manifest"), Names: s.posArgs,
-		Cells: s.line.values("cell"), Select: s.line.values("select"),
+		Workspace: inv.line.lastValue("manifest"), Names: inv.posArgs,
+		Cells: inv.line.values("cell"), Select: inv.line.values("select"),
 	}
 	if rest, ok := strings.CutPrefix(o.Workspace.Value, "~/"); ok { // expand `~` as the shell would
 		o.Workspace.Value = os.Getenv("HOME") + "/" + rest

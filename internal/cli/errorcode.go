@@ -16,14 +16,14 @@ import (
 
 // asksForCode reports whether the only argument of `tailor explain` has the form of an error code, such as T0401, and
 // no image has that name.
-func (s *run) asksForCode(ctx context.Context) bool {
-	if len(s.posArgs) != 1 {
+func (inv *invocation) asksForCode(ctx context.Context) bool {
+	if len(inv.posArgs) != 1 {
 		return false
 	}
-	name := s.posArgs[0].Value
+	name := inv.posArgs[0].Value
 	isCode, _ := regexp.MatchString(`^[Tt]\d{3,4}$`, name)
 	if isCode {
-		engine.Inspect(ctx, engine.Options{Workspace: s.flagArg("manifest")}, func(w *render.Workspace) {
+		engine.Inspect(ctx, engine.Options{Workspace: inv.flagArg("manifest")}, func(w *render.Workspace) {
 			isCode = w.Image(name) == nil
 		})
 	}
@@ -31,18 +31,18 @@ func (s *run) asksForCode(ctx context.Context) bool {
 }
 
 // explainCode prints the section of docs/errors.md for the code in arg.
-func (s *run) explainCode(arg render.Arg) error {
+func (inv *invocation) explainCode(arg render.Arg) error {
 	code := fmt.Sprintf("T%04s", arg.Value[1:]) // also for t0401 and T401
 	_, section, found := strings.Cut(docs.Errors, "\n## "+code+": ")
 	if !found {
-		s.usage.Add(diag.New(render.CodeUnknownName, arg.Span, "unknown error code `"+arg.Value+"`",
+		inv.usage.Add(diag.New(render.CodeUnknownName, arg.Span, "unknown error code `"+arg.Value+"`",
 			"use the code in brackets at the start of a message, such as T0401 in `error[T0401]`"))
 	}
-	s.checkFormatWith("an error code", "text")
-	if !s.ok() {
+	inv.checkFormatWith("an error code", "text")
+	if !inv.ok() {
 		return nil
 	}
-	_, err := s.out.WriteString(code + ": " + sectionText(section, s.outTerminal))
+	_, err := inv.out.WriteString(code + ": " + sectionText(section, inv.outTerminal))
 	return err
 }
 
@@ -108,9 +108,9 @@ func exampleText(block string, t screen.Terminal) string {
 }
 
 // suggestExplain tells a user at a terminal how to look up the first of errs, unless the command line was wrong.
-func (s *run) suggestExplain(errs []diag.Diagnostic) {
-	isText := s.style.Format == "" || s.style.Format == diag.Text
-	if len(errs) > 0 && isText && s.err.Width > 0 && !strings.HasPrefix(string(errs[0].Code), "T060") {
-		fmt.Fprintf(s.err, "\nFor more about this error, run `tailor explain %s`.\n", errs[0].Code)
+func (inv *invocation) suggestExplain(errs []diag.Diagnostic) {
+	isText := inv.style.Format == "" || inv.style.Format == diag.Text
+	if len(errs) > 0 && isText && inv.err.Width > 0 && !strings.HasPrefix(string(errs[0].Code), "T060") {
+		fmt.Fprintf(inv.err, "\nFor more about this error, run `tailor explain %s`.\n", errs[0].Code)
 	}
 }

@@ -8,57 +8,58 @@ import (
 	"tailor/render/engine"
 )
 
-func (s *run) explain(ctx context.Context) error {
-	if s.asksForCode(ctx) {
-		return s.explainCode(s.posArgs[0])
+func (inv *invocation) explain(ctx context.Context) error {
+	if inv.asksForCode(ctx) {
+		return inv.explainCode(inv.posArgs[0])
 	}
-	s.checkExclusive("path", "blame", "with-config")
-	o := engine.ExplainOptions{Path: s.flagArg("path"), Configs: s.isOn("blame") || s.isOn("with-config")}
-	e, ok := callEngine(ctx, s, engine.Explain, o)
-	if !ok || !s.checkExplainFlags(e.Path.Value != "") {
+	inv.checkExclusive("path", "blame", "with-config")
+	o := engine.ExplainOptions{Path: inv.flagArg("path"), Configs: inv.isOn("blame") || inv.isOn("with-config")}
+	e, ok := callEngine(ctx, inv, engine.Explain, o)
+	if !ok || !inv.checkExplainFlags(e.Path.Value != "") {
 		return nil
 	}
 	p := e.Printer
-	p.Color = s.useColor(s.streams.Out)
-	p.JSON = s.flagValue("format") == "json"
+	p.Color = inv.useColor(inv.streams.Out)
+	p.JSON = inv.flagValue("format") == "json"
 	switch {
-	case s.isOn("with-config"):
-		return p.Configs(s.colorOut(), e.Cells, e.Renderings)
-	case s.isOn("blame"):
-		return p.Blame(s.colorOut(), e.Renderings)
+	case inv.isOn("with-config"):
+		return p.Configs(inv.colorOut(), e.Cells, e.Renderings)
+	case inv.isOn("blame"):
+		return p.Blame(inv.colorOut(), e.Renderings)
 	case e.Searches != nil:
-		return p.Searches(s.screenOut(), e.Searches)
+		return p.Searches(inv.screenOut(), e.Searches)
 	case e.Path.Value != "":
-		_, err := p.Paths(s.screenOut(), e.Renderings, e.Steps)
+		_, err := p.Paths(inv.screenOut(), e.Renderings, e.Steps)
 		return err
-	case s.flagValue("format") == "mermaid":
-		return p.Mermaid(s.out, e.Cells)
+	case inv.flagValue("format") == "mermaid":
+		return p.Mermaid(inv.out, e.Cells)
 	}
-	return p.Order(s.screenOut(), e.Cells)
+	return p.Order(inv.screenOut(), e.Cells)
 }
 
 // checkExplainFlags reports flags of `tailor explain` that conflict, and returns whether the run is still free of
 // errors. It runs after the workspace is loaded, because only that tells whether the last argument is a path.
-func (s *run) checkExplainFlags(hasPath bool) bool {
-	for _, flag := range []string{"blame", "with-config"} {
-		if hasPath && s.isOn(flag) {
-			s.usageError(s.flagArg(flag).Span, "`--"+flag+"` cannot be combined with a path", "remove one of the two")
+func (inv *invocation) checkExplainFlags(hasPath bool) bool {
+	for _, flag := range []flagName{"blame", "with-config"} {
+		if hasPath && inv.isOn(flag) {
+			inv.usageError(inv.flagArg(flag).Span, "`"+flag.dashed()+"` cannot be combined with a path", "remove one of the two")
 		}
 	}
 	switch {
-	case s.isOn("with-config"):
-		s.checkFormatWith("`--with-config`", "text")
-	case s.isOn("blame"):
-		s.checkFormatWith("`--blame`", "text", "json")
+	case inv.isOn("with-config"):
+		inv.checkFormatWith("`--with-config`", "text")
+	case inv.isOn("blame"):
+		inv.checkFormatWith("`--blame`", "text", "json")
 	case hasPath:
-		s.checkFormatWith("a path", "text", "json")
+		inv.checkFormatWith("a path", "text", "json")
 	}
-	return s.ok()
+	return inv.ok()
 }
 
 // checkFormatWith reports a usage error unless `--format` is one of the formats that are allowed with what.
-func (s *run) checkFormatWith(what string, allowed ...string) {
-	if format := s.flagArg("format"); !slices.Contains(allowed, format.Value) {
-		s.usageError(format.Span, "`--format "+format.Value+"` cannot be combined with "+what, "write "+diag.Either(allowed))
+func (inv *invocation) checkFormatWith(what string, allowed ...string) {
+	if format := inv.flagArg("format"); !slices.Contains(allowed, format.Value) {
+		inv.usageError(format.Span, "`--format "+format.Value+"` cannot be combined with "+what,
+			"write "+diag.Either(allowed))
 	}
 }

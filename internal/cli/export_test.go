@@ -10,18 +10,18 @@ import (
 // Read shows what is made of a command line: the command, the flags with their values and names, one line each with
 // what its place covers, and the faults.
 func Read(args ...string) (read []string, faults []diag.Diagnostic) {
-	s := newRun(args, Streams{})
-	s.checkLine()
-	if s.line.command.Value != "" {
-		read = append(read, s.line.command.Value)
+	inv := newInvocation(args, Streams{})
+	inv.checkLine()
+	if inv.line.command.Value != "" {
+		read = append(read, inv.line.command.Value)
 	}
-	for _, t := range s.line.flags {
-		read = append(read, "--"+t.name+"="+t.value.Value)
+	for _, t := range inv.line.flags {
+		read = append(read, t.name.dashed()+"="+t.value.Value)
 	}
-	for _, name := range s.posArgs {
+	for _, name := range inv.posArgs {
 		read = append(read, name.Value)
 	}
-	return read, s.usage.All()
+	return read, inv.usage.All()
 }
 
 // Complete returns the words that could stand in place of the last one.
@@ -29,7 +29,7 @@ func Complete(words ...string) []string {
 	last := len(words) - 1
 	var texts []string
 	request := shell.Request{Words: words[:last], Current: words[last]}
-	for _, c := range newRun(words[:last], Streams{}).complete(request).Candidates {
+	for _, c := range newInvocation(words[:last], Streams{}).complete(request).Candidates {
 		texts = append(texts, c.Text)
 	}
 	return texts
@@ -38,7 +38,7 @@ func Complete(words ...string) []string {
 // Helps returns the descriptions of all commands, by their names.
 func Helps() map[string]string {
 	texts := map[string]string{}
-	for _, c := range newRun(nil, Streams{}).commands {
+	for _, c := range newInvocation(nil, Streams{}).commands {
 		_, texts[c.Name] = c.helpText()
 	}
 	return texts
@@ -55,7 +55,7 @@ type Flag struct {
 // Commands returns the names of the commands in the tables of the program, and the flags of each.
 func Commands() (names []string, flags map[string][]Flag) {
 	flags = map[string][]Flag{}
-	for _, c := range newRun(nil, Streams{}).commands {
+	for _, c := range newInvocation(nil, Streams{}).commands {
 		names = append(names, c.Name)
 		for _, f := range c.listedFlags {
 			flags[c.Name] = append(flags[c.Name], Flag{"--" + f.Names()[0], allowedValues(f), f.TakesValue()})
@@ -71,6 +71,16 @@ var Built = versionFromBuild
 func Grouped() (names []string) {
 	for _, t := range commandGroups {
 		names = append(names, strings.Fields(t.commands)...)
+	}
+	return names
+}
+
+// DeclaredFlags returns the long names of the flags of all commands, including the hidden flags.
+func DeclaredFlags() (names []string) {
+	for _, c := range newInvocation(nil, Streams{}).commands {
+		for _, f := range c.Flags {
+			names = append(names, f.Names()[0])
+		}
 	}
 	return names
 }

@@ -10,6 +10,13 @@ import (
 // flag is a flag of urfave/cli. Its usage text has the placeholder for its value in backquotes.
 type flag = ucli.DocGenerationFlag
 
+// flagName is the long name of a flag, without dashes. Use this type wherever the code names a flag, because
+// TestFlagNames checks that each constant of this type is a declared flag.
+type flagName string
+
+// dashed returns the name as users type it, such as `--force`.
+func (n flagName) dashed() string { return "--" + string(n) }
+
 // choiceFlag is a string flag with a fixed set of allowed values.
 type choiceFlag struct {
 	*ucli.StringFlag
@@ -55,14 +62,14 @@ func flagNames(f flag) (long, short string) {
 
 // longName returns the long name of f. It avoids f.Names where it can: that runs a regular expression, and every start
 // of the program needs the name of each flag of each command. See BenchmarkBaseline.
-func longName(f flag) string {
+func longName(f flag) flagName {
 	switch f := f.(type) {
 	case *ucli.BoolFlag:
-		return f.Name
+		return flagName(f.Name)
 	case *ucli.StringFlag:
-		return f.Name
+		return flagName(f.Name)
 	}
-	return f.Names()[0]
+	return flagName(f.Names()[0])
 }
 
 // flagSets holds the groups of flags that several commands share. urfave/cli modifies flags while it parses, so each
@@ -121,42 +128,45 @@ func newFlagSets() *flagSets {
 }
 
 // isOn reports whether the boolean flag name is true.
-func (s *run) isOn(name string) bool { return s.parsed.Bool(name) }
+func (inv *invocation) isOn(name flagName) bool { return inv.parsed.Bool(string(name)) }
+
+// isSet reports whether the user has given the flag name.
+func (inv *invocation) isSet(name flagName) bool { return inv.parsed.IsSet(string(name)) }
 
 // flagValue returns the value of the string flag name or its default, or "" if the command has no such flag.
-func (s *run) flagValue(name string) string { return s.parsed.String(name) }
+func (inv *invocation) flagValue(name flagName) string { return inv.parsed.String(string(name)) }
 
 // flagArg returns the value of the flag name with its span on the command line.
-func (s *run) flagArg(name string) render.Arg {
-	return render.Arg{Value: s.flagValue(name), Span: s.line.lastValue(name).Span}
+func (inv *invocation) flagArg(name flagName) render.Arg {
+	return render.Arg{Value: inv.flagValue(name), Span: inv.line.lastValue(name).Span}
 }
 
 // flagArgs returns the values of the repeated flag name with their spans on the command line.
-func (s *run) flagArgs(name string) []render.Arg {
-	args := s.line.values(name)
-	for i, value := range s.parsed.StringSlice(name) {
+func (inv *invocation) flagArgs(name flagName) []render.Arg {
+	args := inv.line.values(name)
+	for i, value := range inv.parsed.StringSlice(string(name)) {
 		args[i].Value = value
 	}
 	return args
 }
 
 // options returns the options that all commands have.
-func (s *run) options() engine.Options {
+func (inv *invocation) options() engine.Options {
 	o := engine.Options{
-		Workspace: s.flagArg("manifest"), Names: s.posArgs, Cells: s.flagArgs("cell"), Select: s.flagArgs("select"),
-		ChangedSince: s.flagArg("changed-since"), Shard: s.flagArg("shard"), Strict: s.isOn("strict"),
-		Origin: s.line.command.Span, Progress: &s.status.progress, Set: s.flagArgs("set"), Alert: s.printNote,
+		Workspace: inv.flagArg("manifest"), Names: inv.posArgs, Cells: inv.flagArgs("cell"), Select: inv.flagArgs("select"),
+		ChangedSince: inv.flagArg("changed-since"), Shard: inv.flagArg("shard"), Strict: inv.isOn("strict"),
+		Origin: inv.line.command.Span, Progress: &inv.status.progress, Set: inv.flagArgs("set"), Alert: inv.printNote,
 	}
-	if !s.isOn("quiet") {
-		o.Notify = s.printNote
+	if !inv.isOn("quiet") {
+		o.Notify = inv.printNote
 	}
 	return o
 }
 
 // editOptions returns the options for a command that changes sources. Such a command prints what it recovers even with
 // `--quiet`.
-func (s *run) editOptions() engine.Options {
-	o := s.options()
-	o.Notify = s.printNote
+func (inv *invocation) editOptions() engine.Options {
+	o := inv.options()
+	o.Notify = inv.printNote
 	return o
 }

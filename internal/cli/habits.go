@@ -22,7 +22,7 @@ import (
 // suggester turns a command line that tailor does not understand, often one meant for another tool, into a suggestion
 // that works in this workspace.
 type suggester struct {
-	*run
+	*invocation
 
 	args            []render.Arg  // the positional arguments before `--`, without flag values and a workspace path
 	flags           []guessedFlag // indexed like the flags of the line
@@ -38,23 +38,24 @@ type suggester struct {
 
 // newSuggester inspects the workspace, and pairs each flag of another tool with the argument that is probably its
 // value.
-func (s *run) newSuggester() *suggester {
-	g := &suggester{run: s, selectsCells: map[string]bool{}, writeCommand: "render"}
-	engine.Inspect(context.Background(), engine.Options{Workspace: s.line.lastValue("manifest")}, g.readWorkspace)
-	g.args = slices.Clone(s.posArgs)
-	if s.line.argsBeforeDashes >= 0 {
-		g.args = g.args[:s.line.argsBeforeDashes]
+func (inv *invocation) newSuggester() *suggester {
+	g := &suggester{invocation: inv, selectsCells: map[string]bool{}, writeCommand: "render"}
+	engine.Inspect(context.Background(), engine.Options{Workspace: inv.line.lastValue("manifest")}, g.readWorkspace)
+	g.args = slices.Clone(inv.posArgs)
+	if inv.line.argsBeforeDashes >= 0 {
+		g.args = g.args[:inv.line.argsBeforeDashes]
 	}
-	for _, t := range s.line.flags {
+	for _, t := range inv.line.flags {
 		g.flags = append(g.flags, g.guessFlag(t))
 	}
 	i := slices.IndexFunc(g.args, func(n render.Arg) bool { return isWorkspace(n.Value) })
-	if g.exampleSlug == "" && i >= 0 && (s.cmd == s.root || s.cmd.findFlag("--select") != nil) { // `kustomize build DIR`
+	takesCells := inv.cmd == inv.root || inv.cmd.findFlag("--select") != nil
+	if g.exampleSlug == "" && i >= 0 && takesCells { // `kustomize build DIR`
 		engine.Inspect(context.Background(), engine.Options{Workspace: g.args[i]}, g.readWorkspace)
 		g.workspaceChange = []change{{g.args[i].Span, []string{"--manifest", g.args[i].Value}}}
 		g.args = slices.Delete(g.args, i, i+1)
 	}
-	if s.line.values("set") != nil { // an export refuses it
+	if inv.line.values("set") != nil { // an export refuses it
 		g.writeCommand = "render"
 	}
 	return g
@@ -182,7 +183,7 @@ func (g *suggester) splitSelectors(names ...string) (selectors, others []string)
 // canRun reports whether words are a command with valid positional arguments whose prerequisites are met, such as a git
 // repository for `diff`.
 func (g *suggester) canRun(words []string) bool {
-	trial := newRun(words, Streams{})
+	trial := newInvocation(words, Streams{})
 	if trial.line.isOn("help") {
 		return true
 	}

@@ -34,15 +34,15 @@ func (c *command) helpText() (summary, description string) {
 	return summary, description
 }
 
-// prepareHelp fills in the help texts of s.cmd for urfave/cli. The help of the root command also lists all commands.
-func (s *run) prepareHelp() {
-	c := s.cmd
+// prepareHelp fills in the help texts of inv.cmd for urfave/cli. The help of the root command also lists all commands.
+func (inv *invocation) prepareHelp() {
+	c := inv.cmd
 	text := helpTemplate
 	c.Usage, c.Description = c.helpText()
 	c.ArgsUsage = c.argsUsage()
-	if c == s.root {
+	if c == inv.root {
 		c.ArgsUsage = "COMMAND"
-		text += "\nCOMMANDS:\n" + s.formatCommandGroups()
+		text += "\nCOMMANDS:\n" + inv.formatCommandGroups()
 	}
 	rows := make([][2]string, len(c.listedFlags))
 	for i, f := range c.listedFlags {
@@ -124,12 +124,12 @@ func formatHelpRows(rows [][2]string) string {
 }
 
 // formatCommandGroups lists all commands with their summaries, under the titles of commandGroups.
-func (s *run) formatCommandGroups() string {
+func (inv *invocation) formatCommandGroups() string {
 	var b strings.Builder
 	for _, t := range commandGroups {
 		fmt.Fprintf(&b, " %s:\n", t.title)
 		for name := range strings.FieldsSeq(t.commands) {
-			summary, _ := s.findCommand(name).helpText()
+			summary, _ := inv.findCommand(name).helpText()
 			fmt.Fprintf(&b, "   %-10s  %s\n", name, summary)
 		}
 	}

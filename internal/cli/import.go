@@ -9,18 +9,18 @@ import (
 	"tailor/render/importer"
 )
 
-func (s *run) importConfigs(ctx context.Context) error {
-	return s.printSummary(engine.Import(ctx, s.editOptions(), engine.ImportOptions{
-		Paths: s.posArgs, FileName: s.flagArg("file-name"), Image: s.flagArg("image"),
-		IgnoreOrder: s.flagArgs("ignore-order"),
-		DryRun:      s.isOn("dry-run"),
+func (inv *invocation) importConfigs(ctx context.Context) error {
+	return inv.printSummary(engine.Import(ctx, inv.editOptions(), engine.ImportOptions{
+		Paths: inv.posArgs, FileName: inv.flagArg("file-name"), Image: inv.flagArg("image"),
+		IgnoreOrder: inv.flagArgs("ignore-order"),
+		DryRun:      inv.isOn("dry-run"),
 	}))
 }
 
 // suggestImport recommends `tailor import` below the main help, if the current directory has configs but no workspace.
-func (s *run) suggestImport() {
+func (inv *invocation) suggestImport() {
 	if _, err := render.Find("."); err != nil && importer.ConfigsIn(".") {
 		const advice = "\nThere are configs here. To turn them into an image, run `tailor import .`.\n"
-		s.printText(diag.KeepLocation(s.style, advice))
+		inv.printText(diag.KeepLocation(inv.style, advice))
 	}
 }

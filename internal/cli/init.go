@@ -6,13 +6,13 @@ import (
 	"tailor/render/engine"
 )
 
-func (s *run) init(ctx context.Context) error {
-	template := s.flagValue("template")
-	if len(s.posArgs) > 1 {
-		if named := s.posArgs[1]; s.parsed.IsSet("template") && named.Value != template {
-			s.printNote("note: `--template " + template + "` is ignored, because `" + named.Value + "` names the template")
+func (inv *invocation) init(ctx context.Context) error {
+	template := inv.flagValue("template")
+	if len(inv.posArgs) > 1 {
+		if named := inv.posArgs[1]; inv.isSet("template") && named.Value != template {
+			inv.printNote("note: `--template " + template + "` is ignored, because `" + named.Value + "` names the template")
 		}
-		template = s.posArgs[1].Value
+		template = inv.posArgs[1].Value
 	}
-	return s.printSummary(engine.Init(ctx, s.editOptions(), s.posArgs[0], template))
+	return inv.printSummary(engine.Init(ctx, inv.editOptions(), inv.posArgs[0], template))
 }

@@ -24,7 +24,7 @@ type commandLine struct {
 type typedFlag struct {
 	word  string     // the whole word, such as `-o=out`
 	typed render.Arg // the name as typed, such as `-o`
-	name  string     // its long name, without dashes; "" for an unknown flag
+	name  flagName   // its long name, without dashes; "" for an unknown flag
 	value render.Arg // "true" for a flag without a value
 }
 
@@ -79,7 +79,7 @@ func (l *commandLine) addFlag(word render.Arg, f flag) {
 func (l *commandLine) normalizedArgs() []string {
 	args := strings.Fields(l.title())
 	for _, t := range l.flags {
-		args = append(args, "--"+t.name+"="+t.value.Value)
+		args = append(args, t.name.dashed()+"="+t.value.Value)
 	}
 	if !l.isOn("help") { // otherwise urfave/cli would read an argument as the help topic
 		args = append(args, "--")
@@ -91,7 +91,7 @@ func (l *commandLine) normalizedArgs() []string {
 }
 
 // values returns the value of each occurrence of the flag with the long name name.
-func (l *commandLine) values(name string) []render.Arg {
+func (l *commandLine) values(name flagName) []render.Arg {
 	var values []render.Arg
 	for _, t := range l.flags {
 		if t.name == name {
@@ -103,16 +103,16 @@ func (l *commandLine) values(name string) []render.Arg {
 
 // lastValue returns the value of the last occurrence of the flag name. If there is none, the value is empty and its
 // span is the whole line.
-func (l *commandLine) lastValue(name string) render.Arg {
+func (l *commandLine) lastValue(name flagName) render.Arg {
 	if all := l.values(name); len(all) > 0 {
 		return all[len(all)-1]
 	}
 	return render.Arg{Span: l.file.Whole()}
 }
 
-// isOn reports whether the boolean flag name is true. Unlike [run.isOn], it works before urfave/cli has parsed the
-// line, for the few flags that also apply to a line with faults.
-func (l *commandLine) isOn(name string) bool {
+// isOn reports whether the boolean flag name is true. Unlike [invocation.isOn], it works before urfave/cli has parsed
+// the line, for the few flags that also apply to a line with faults.
+func (l *commandLine) isOn(name flagName) bool {
 	on, _ := strconv.ParseBool(l.lastValue(name).Value)
 	return on
 }

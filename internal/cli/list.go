@@ -11,14 +11,14 @@ import (
 	"tailor/render/engine"
 )
 
-func (s *run) list(ctx context.Context) error {
+func (inv *invocation) list(ctx context.Context) error {
 	var images []engine.ImageInfo
-	images, s.diags = engine.List(ctx, s.options())
-	if !s.ok() {
+	images, inv.diags = engine.List(ctx, inv.options())
+	if !inv.ok() {
 		return nil
 	}
-	if s.flagValue("format") == "json" {
-		return jsonout.Print(s.out, images)
+	if inv.flagValue("format") == "json" {
+		return jsonout.Print(inv.out, images)
 	}
 	t := diag.Table{{"IMAGE", "CELLS", "AXES", "NOTES", "PATH"}}
 	for _, img := range images {
@@ -31,7 +31,7 @@ func (s *run) list(ctx context.Context) error {
 		}
 		t.Add(img.Image, strconv.Itoa(img.Cells), joinOrDash(img.Axes.AxisNames(), ","), joinOrDash(notes, ","), img.Path)
 	}
-	s.printText(t.String())
+	inv.printText(t.String())
 	return nil
 }
 

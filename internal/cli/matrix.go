@@ -17,40 +17,40 @@ import (
 var jobLimits = map[string]int{"github": jobs.GitHubLimit, "gitlab": jobs.GitLabLimit, "ado": jobs.AzureLimit}
 
 // matrix runs `tailor matrix`. Without `--format`, the flag `--ado` implies `--format ado`.
-func (s *run) matrix(ctx context.Context) error {
-	if s.parsed.IsSet("ado") && !s.parsed.IsSet("format") {
-		return s.printCells(ctx, "ado")
+func (inv *invocation) matrix(ctx context.Context) error {
+	if inv.isSet("ado") && !inv.isSet("format") {
+		return inv.printCells(ctx, "ado")
 	}
-	return s.printCells(ctx, s.flagValue("format"))
+	return inv.printCells(ctx, inv.flagValue("format"))
 }
 
 // slugs runs `tailor slugs`, which prints the slug of each selected output on its own line.
-func (s *run) slugs(ctx context.Context) error { return s.printCells(ctx, "slugs") }
+func (inv *invocation) slugs(ctx context.Context) error { return inv.printCells(ctx, "slugs") }
 
 // printCells prints the selected cells in format, a value of `tailor matrix --format`: as jobs for a CI system, JSON,
 // CSV, slugs or a table.
-func (s *run) printCells(ctx context.Context, format string) error {
-	s.checkExclusive("shards", "shard")
+func (inv *invocation) printCells(ctx context.Context, format string) error {
+	inv.checkExclusive("shards", "shard")
 	limit := jobLimits[format]
-	o := engine.JobOptions{Limit: limit, Shards: s.parseShards(format), Digests: limit > 0 || format == "json"}
-	list, ok := callEngine(ctx, s, engine.Jobs, o)
+	o := engine.JobOptions{Limit: limit, Shards: inv.parseShards(format), Digests: limit > 0 || format == "json"}
+	list, ok := callEngine(ctx, inv, engine.Jobs, o)
 	if !ok {
 		return nil
 	}
 	switch format {
 	case "github":
-		return jobs.GitHub(s.out, list)
+		return jobs.GitHub(inv.out, list)
 	case "gitlab":
-		return jobs.GitLab(s.out, list)
+		return jobs.GitLab(inv.out, list)
 	case "ado":
-		return jobs.Azure(s.out, list, s.flagValue("ado"))
+		return jobs.Azure(inv.out, list, inv.flagValue("ado"))
 	case "json":
-		return jobs.JSON(s.out, list)
+		return jobs.JSON(inv.out, list)
 	case "csv":
-		return jobs.CSV(s.out, list)
+		return jobs.CSV(inv.out, list)
 	case "slugs":
 		for _, j := range list {
-			fmt.Fprintln(s.out, j.Slug)
+			fmt.Fprintln(inv.out, j.Slug)
 		}
 		return nil
 	}
@@ -58,37 +58,37 @@ func (s *run) printCells(ctx context.Context, format string) error {
 	for _, j := range list {
 		t.Add(j.Slug, j.Image, j.Arch, j.Format, cmp.Or(strings.ReplaceAll(j.Axes.String(), ", ", ","), "-"))
 	}
-	s.printText(t.String())
+	inv.printText(t.String())
 	return nil
 }
 
 // parseShards validates `--shards` and `--ado` against format, and returns the number of shards, or 0 without
 // `--shards`.
-func (s *run) parseShards(format string) int {
+func (inv *invocation) parseShards(format string) int {
 	limit := jobLimits[format]
-	variable := s.flagArg("ado")
-	shards := s.flagArg("shards")
+	variable := inv.flagArg("ado")
+	shards := inv.flagArg("shards")
 	isName, _ := regexp.MatchString(`^[A-Za-z_][A-Za-z0-9_]*$`, variable.Value)
 	switch {
 	case variable.Value == "":
 	case format != "ado":
-		s.usageError(variable.Span, "`--ado` cannot be combined with `--format "+format+"`", "remove one of the two")
+		inv.usageError(variable.Span, "`--ado` cannot be combined with `--format "+format+"`", "remove one of the two")
 	case !isName:
-		s.usageError(variable.Span, "`"+variable.Value+"` is not a valid variable name",
+		inv.usageError(variable.Span, "`"+variable.Value+"` is not a valid variable name",
 			"write letters, digits and `_`, such as `--ado cells`")
 	}
 	n, err := strconv.ParseUint(shards.Value, 10, 31)
 	switch {
 	case shards.Value == "":
 	case limit == 0:
-		s.usageError(shards.Span, "`--shards` needs a format for a CI system",
+		inv.usageError(shards.Span, "`--shards` needs a format for a CI system",
 			"add `--format github`, `ado` or `gitlab`; to select one of N shards, use `--shard K/N`")
 	case err != nil || n == 0:
-		s.usageError(shards.Span, "`--shards` cannot be `"+shards.Value+"`", "write a number, such as `--shards 8`")
+		inv.usageError(shards.Span, "`--shards` cannot be `"+shards.Value+"`", "write a number, such as `--shards 8`")
 	case format == "ado":
 		return min(int(n), limit)
 	case int(n) > limit:
-		s.usageError(shards.Span, "a matrix cannot have "+shards.Value+" jobs",
+		inv.usageError(shards.Span, "a matrix cannot have "+shards.Value+" jobs",
 			"write `--shards "+strconv.Itoa(limit)+"` or less")
 	}
 	return int(n)

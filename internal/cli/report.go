@@ -7,13 +7,13 @@ import (
 )
 
 // report runs `tailor report`, which writes an HTML page to a file, or to standard output with `--output -`.
-func (s *run) report(ctx context.Context) error {
-	o := engine.ReportOptions{From: s.flagArg("from"), Output: s.flagValue("output"), Open: s.isOn("open")}
+func (inv *invocation) report(ctx context.Context) error {
+	o := engine.ReportOptions{From: inv.flagArg("from"), Output: inv.flagValue("output"), Open: inv.isOn("open")}
 	if o.Output != "-" {
-		callEngine(ctx, s, engine.Report, o)
+		callEngine(ctx, inv, engine.Report, o)
 		return nil
 	}
-	page, _ := callEngine(ctx, s, engine.Report, engine.ReportOptions{From: o.From})
-	_, err := s.status.wrapWriter(s.streams.Out).Write(page)
+	page, _ := callEngine(ctx, inv, engine.Report, engine.ReportOptions{From: o.From})
+	_, err := inv.status.wrapWriter(inv.streams.Out).Write(page)
 	return err
 }

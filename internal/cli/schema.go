@@ -11,14 +11,14 @@ import (
 
 // schema runs `tailor schema`. It prints the named JSON Schema, or lists the schemas if none is named. With `--write`
 // it writes them into the workspace.
-func (s *run) schema(ctx context.Context) error {
+func (inv *invocation) schema(ctx context.Context) error {
 	switch {
-	case s.isOn("write"):
-		return s.printSummary(engine.WriteSchemas(ctx, s.editOptions()))
-	case len(s.posArgs) > 0:
-		fmt.Fprintf(s.out, "%s", schema.Text(s.posArgs[0].Value))
+	case inv.isOn("write"):
+		return inv.printSummary(engine.WriteSchemas(ctx, inv.editOptions()))
+	case len(inv.posArgs) > 0:
+		fmt.Fprintf(inv.out, "%s", schema.Text(inv.posArgs[0].Value))
 	default:
-		fmt.Fprint(s.out, &diag.Table{
+		fmt.Fprint(inv.out, &diag.Table{
 			{"NAME", "FILES"}, {"tailor", "tailor.yaml"}, {"image", "*/image.yaml"}, {"fragment", "*/by-*/*.yaml"},
 		})
 	}

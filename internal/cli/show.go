@@ -13,30 +13,30 @@ import (
 
 // show runs `tailor show`. It prints the details of an image or a cell, or the one field of the image that the second
 // argument names.
-func (s *run) show(ctx context.Context) error {
-	d, _ := callEngine(ctx, s, engine.Show, s.posArgs[0])
-	switch isJSON := s.flagValue("format") == "json"; {
+func (inv *invocation) show(ctx context.Context) error {
+	d, _ := callEngine(ctx, inv, engine.Show, inv.posArgs[0])
+	switch isJSON := inv.flagValue("format") == "json"; {
 	case d == nil:
-	case len(s.posArgs) == 1 && d.Image != s.posArgs[0].Value:
-		return s.showCell(ctx, isJSON)
-	case len(s.posArgs) > 1:
+	case len(inv.posArgs) == 1 && d.Image != inv.posArgs[0].Value:
+		return inv.showCell(ctx, isJSON)
+	case len(inv.posArgs) > 1:
 		value := map[string]string{
 			"name": d.Image, "dir": d.Dir,
 			"outputs": strings.Join(d.Outputs, ", "), "features": strings.Join(d.Features, ", "),
-		}[s.posArgs[1].Value]
+		}[inv.posArgs[1].Value]
 		if isJSON {
-			return jsonout.Print(s.out, value)
+			return jsonout.Print(inv.out, value)
 		}
-		fmt.Fprintln(s.out, value)
+		fmt.Fprintln(inv.out, value)
 	case isJSON:
-		return jsonout.Print(s.out, d)
+		return jsonout.Print(inv.out, d)
 	default:
-		s.printDetails(d)
+		inv.printDetails(d)
 	}
 	return nil
 }
 
-func (s *run) printDetails(d *engine.ImageDetails) {
+func (inv *invocation) printDetails(d *engine.ImageDetails) {
 	t := diag.Table{
 		{"image", d.Image},
 		{"path", d.Path},
@@ -52,9 +52,9 @@ func (s *run) printDetails(d *engine.ImageDetails) {
 	for _, axis := range d.Axes {
 		t.Add("axis", axis.Name+" "+strings.Join(axis.Values, " "))
 	}
-	s.printText(t.String())
+	inv.printText(t.String())
 	if len(d.Fragments) > 0 {
-		fmt.Fprint(s.out, "\nfragments, in merge order:\n")
+		fmt.Fprint(inv.out, "\nfragments, in merge order:\n")
 	}
 	t = nil
 	for i, f := range d.Fragments {
@@ -63,18 +63,18 @@ func (s *run) printDetails(d *engine.ImageDetails) {
 		}
 		t.Add("  "+strconv.Itoa(i+1), f.Path, f.Reason)
 	}
-	s.printText(t.String())
+	inv.printText(t.String())
 }
 
 // showCell prints the merge order of a cell and, unless isJSON is true, its config.
-func (s *run) showCell(ctx context.Context, isJSON bool) error {
-	e, ok := callEngine(context.WithoutCancel(ctx), s, engine.Explain, engine.ExplainOptions{Configs: true})
+func (inv *invocation) showCell(ctx context.Context, isJSON bool) error {
+	e, ok := callEngine(context.WithoutCancel(ctx), inv, engine.Explain, engine.ExplainOptions{Configs: true})
 	if !ok {
 		return nil
 	}
 	e.Printer.JSON = isJSON
 	if isJSON {
-		return e.Printer.Order(s.out, e.Cells)
+		return e.Printer.Order(inv.out, e.Cells)
 	}
-	return e.Printer.Configs(s.colorOut(), e.Cells, e.Renderings)
+	return e.Printer.Configs(inv.colorOut(), e.Cells, e.Renderings)
 }

@@ -53,7 +53,7 @@ func (t typedFlag) span() source.Span {
 }
 
 // replacing returns the changes that remove each occurrence of the flag name, and put with in the place of the first.
-func (l *commandLine) replacing(name string, with ...string) (changes []change) {
+func (l *commandLine) replacing(name flagName, with ...string) (changes []change) {
 	for _, t := range l.flags {
 		if t.name == name {
 			changes = append(changes, change{t.span(), with})
@@ -64,10 +64,10 @@ func (l *commandLine) replacing(name string, with ...string) (changes []change) 
 }
 
 // diagnosticStyle returns the printer for the diagnostics of the run. The helps of usage errors are complete already.
-func (s *run) diagnosticStyle() diag.Printer {
-	style := s.style
-	if !s.usage.HasErrors() {
-		style.Completer = s
+func (inv *invocation) diagnosticStyle() diag.Printer {
+	style := inv.style
+	if !inv.usage.HasErrors() {
+		style.Completer = inv
 	}
 	return style
 }
@@ -77,24 +77,24 @@ var outputDirOwner = map[string]string{"render": "render", "commands": "render",
 
 // CompleteCommand implements [diag.Completer]. A suggestion to render with another flag becomes the user's own line.
 // Other commands get the user's `--set` and `--output-dir`, so that they work on the same configs.
-func (s *run) CompleteCommand(suggested string) string {
+func (inv *invocation) CompleteCommand(suggested string) string {
 	words := strings.Fields(suggested)[1:]
 	name := words[0]
-	if name == "render" && s.cmd.Name == name && len(words) > 1 && strings.HasPrefix(words[1], "--") {
-		changes := append(s.line.replacing(words[1][len("--"):]), change{s.line.command.Span, words})
+	if name == "render" && inv.cmd.Name == name && len(words) > 1 && strings.HasPrefix(words[1], "--") {
+		changes := append(inv.line.replacing(flagName(words[1][len("--"):])), change{inv.line.command.Span, words})
 		if words[1] == "--force" { // it is meant to write
-			changes = append(changes, s.line.replacing("check")...)
+			changes = append(changes, inv.line.replacing("check")...)
 		}
-		return "tailor " + shell.JoinForPrompt(s.line.changed(changes...))
+		return "tailor " + shell.JoinForPrompt(inv.line.changed(changes...))
 	}
 	var flags []string
-	dir := s.line.lastValue("output-dir").Value
-	sharesDir := outputDirOwner[name] != "" && outputDirOwner[name] == outputDirOwner[s.cmd.Name]
+	dir := inv.line.lastValue("output-dir").Value
+	sharesDir := outputDirOwner[name] != "" && outputDirOwner[name] == outputDirOwner[inv.cmd.Name]
 	if sharesDir && dir != "" && dir != "-" && !slices.Contains(words, "-o") {
 		flags = append(flags, "-o", dir)
 	}
 	if slices.Contains([]string{"render", "explain", "validate", "diff", "build", "commands"}, name) {
-		for _, value := range s.line.values("set") {
+		for _, value := range inv.line.values("set") {
 			flags = append(flags, "--set", value.Value)
 		}
 	}

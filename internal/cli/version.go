@@ -10,12 +10,12 @@ import (
 
 // showVersion runs `tailor version`, which also prints the commit, the Go version and the platform. For `--version` it
 // prints only the version.
-func (s *run) showVersion(context.Context) error {
+func (inv *invocation) showVersion(context.Context) error {
 	info, _ := debug.ReadBuildInfo()
-	version, commit := versionFromBuild(s.version, info)
-	fmt.Fprintln(s.out, "tailor "+version)
-	if !s.isOn("version") {
-		fmt.Fprintf(s.out, "commit  %s\ngo      %s %s/%s\n", commit, runtime.Version(), runtime.GOOS, runtime.GOARCH)
+	version, commit := versionFromBuild(inv.version, info)
+	fmt.Fprintln(inv.out, "tailor "+version)
+	if !inv.isOn("version") {
+		fmt.Fprintf(inv.out, "commit  %s\ngo      %s %s/%s\n", commit, runtime.Version(), runtime.GOOS, runtime.GOARCH)
 	}
 	return nil
 }

@@ -14,28 +14,28 @@ import (
 )
 
 // watch renders after each change, and prints which files changed and what was written or removed.
-func (s *run) watch(ctx context.Context) {
+func (inv *invocation) watch(ctx context.Context) {
 	// The state after the previous round.
 	isRerun := false
 	failed := false
 	lastProblems := ""
-	s.diags = engine.Watch(ctx, s.options(), s.renderOptions(), func(round engine.Round) {
+	inv.diags = engine.Watch(ctx, inv.options(), inv.renderOptions(), func(round engine.Round) {
 		if r := round.Rendered; r != nil && r.Changes != nil {
-			s.printWriteSummary(r, !isRerun)
+			inv.printWriteSummary(r, !isRerun)
 		}
 		var problems strings.Builder
-		to := screen.Writer{Writer: &problems, Terminal: s.err.Terminal}
-		_ = round.Diagnostics.Print(to, s.style) // a Builder does not fail
+		to := screen.Writer{Writer: &problems, Terminal: inv.err.Terminal}
+		_ = round.Diagnostics.Print(to, inv.style) // a Builder does not fail
 		line := ""
 		switch {
-		case s.isOn("quiet"):
+		case inv.isOn("quiet"):
 		case isRerun:
 			line = describeRound(round, failed)
 		default:
 			line = "watching `" + diag.Clean(relpath.FromCwd(round.Root)) + "`; press Ctrl-C to stop\n"
 		}
 		if line != "" || problems.String() != lastProblems {
-			fmt.Fprint(s.err, problems.String()+s.err.Fit(line))
+			fmt.Fprint(inv.err, problems.String()+inv.err.Fit(line))
 		}
 		isRerun = true
 		failed = round.Diagnostics.Err() != nil
