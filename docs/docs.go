@@ -1,9 +1,14 @@
-// Package docs has the part of the manual that is built into the program.
+// Package docs has the manual, which is built into the program.
 package docs
 
-import _ "embed"
+import "embed"
 
-// Errors is the Markdown of errors.md, which has a section for each error code. `tailor explain CODE` prints one.
+// Pages has the Markdown of all pages, by their paths below docs/. `tailor help TOPIC` prints one.
+//
+//go:embed *.md */*.md
+var Pages embed.FS
+
+// Errors is the Markdown of errors.md, which has a section for each error code.
 //
 //go:embed errors.md
 var Errors string

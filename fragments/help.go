@@ -10,7 +10,7 @@ import (
 
 // valuesRule says how a file name selects values. It is the help wherever tailor cannot tell which were meant.
 const valuesRule = "a file name has no ranges or wildcards: list the values, as in `a,b.yaml`, " +
-	"or those to leave out, as in `!a,b.yaml`; see docs/reference/fragments.md"
+	"or those to leave out, as in `!a,b.yaml`; see `tailor help fragments`"
 
 // unknownAxisHelp returns the help for a directory that names axis, which is not among known.
 func unknownAxisHelp(axis string, known []string) string {
@@ -20,7 +20,7 @@ func unknownAxisHelp(axis string, known []string) string {
 		return "features cannot be combined with axes: write `by-feature/<name>.yaml`"
 	case isFormat && diag.Nearest(axis, known) == "":
 		return "all `outputs` of a cell have the same config; to vary it by format, move `outputs` from image.yaml " +
-			"into the fragments of an axis such as `target`; see docs/recipes/azure-and-local.md"
+			"into the fragments of an axis such as `target`; see `tailor help azure-and-local`"
 	}
 	return diag.Suggest(axis, []string{matrix.FeatureAxis}, diag.SuggestOrList(axis, "axis", known))
 }

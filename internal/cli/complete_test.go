@@ -1,6 +1,7 @@
 package cli_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -14,7 +15,7 @@ import (
 func TestCompleteTables(t *testing.T) {
 	t.Parallel()
 	commands, flags := cli.Commands()
-	equal(t, "", commands, cli.Complete(""))
+	equal(t, "", slices.Concat(commands, []string{"help"}), cli.Complete(""))
 	for _, command := range commands {
 		equal(t, command, []string{command}, cli.Complete(command))
 		var names []string

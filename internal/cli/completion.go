@@ -65,14 +65,24 @@ func (inv *invocation) complete(request shell.Request) shell.Answer {
 	case isFlag:
 		return inv.completeFlag(current)
 	case inv.line.command.Value == "":
-		var candidates []shell.Candidate
-		for _, other := range inv.commands {
-			summary, _ := other.helpText()
-			candidates = append(candidates, shell.Candidate{Text: other.Name, Note: summary})
-		}
-		return shell.Matching(candidates, current)
+		return inv.completeCommandName(request)
 	}
 	return inv.completePosArg(current)
+}
+
+// completeCommandName completes the name of a command, and after `help` also a topic.
+func (inv *invocation) completeCommandName(request shell.Request) shell.Answer {
+	var candidates []shell.Candidate
+	for _, c := range inv.commands {
+		summary, _ := c.helpText()
+		candidates = append(candidates, shell.Candidate{Text: c.Name, Note: summary})
+	}
+	if len(request.Words) == 0 {
+		candidates = append(candidates, shell.Candidate{Text: "help", Note: "show the help, or a page of the manual"})
+	} else if request.Words[0] == "help" {
+		candidates = append(candidates, inv.topicCandidates()...)
+	}
+	return shell.Matching(candidates, request.Current)
 }
 
 // completePosArg completes a positional argument, according to what the command expects at its position.

@@ -3,6 +3,7 @@ package cli
 import (
 	"embed"
 	"fmt"
+	"slices"
 	"strings"
 
 	"tailor/internal/diag"
@@ -51,7 +52,21 @@ func (inv *invocation) prepareHelp() {
 			rows[i][1] += " (default: " + f.GetDefaultText() + ")"
 		}
 	}
-	c.CustomHelpTemplate = text + "\nFLAGS:\n" + formatHelpRows(rows)
+	c.CustomHelpTemplate = text + "\nFLAGS:\n" + formatHelpRows(rows) + "\nSEE ALSO:\n" + formatHelpRows(c.seeAlso())
+}
+
+// seeAlso returns the rows of the help that point to the manual.
+func (c *command) seeAlso() [][2]string {
+	for _, t := range commandTopics {
+		if slices.Contains(strings.Fields(t.commands), c.Name) {
+			return [][2]string{{"tailor help " + t.topic, "read about this command in the manual"}}
+		}
+	}
+	return [][2]string{
+		{"tailor help COMMAND", "show the help of a command"},
+		{"tailor help topics", "list the pages of the manual"},
+		{"tailor help tutorial", "read one of those pages"},
+	}
 }
 
 // argsUsage returns the positional arguments of c as its help shows them, such as `NAME [simple|base|advanced]`.

@@ -1,6 +1,7 @@
 package cli_test
 
 import (
+	"io"
 	"regexp"
 	"slices"
 	"strings"
@@ -54,5 +55,24 @@ func TestHelpGroups(t *testing.T) {
 	slices.Sort(want)
 	if got := slices.Sorted(slices.Values(cli.Grouped())); !slices.Equal(got, want) {
 		t.Errorf("the groups have %v, want %v", got, want)
+	}
+}
+
+// TestHelpPointsToManual checks that the help of each command names a topic, and that the topic describes the command.
+func TestHelpPointsToManual(t *testing.T) {
+	t.Parallel()
+	pointer := regexp.MustCompile(`SEE ALSO:\n +tailor help (\S+)`)
+	help := func(word string) string {
+		var out strings.Builder
+		cli.Main([]string{"tailor", "help", word}, cli.Streams{Out: &out, Err: io.Discard}, "")
+		return out.String()
+	}
+	names, _ := cli.Commands()
+	for _, name := range names {
+		topic := pointer.FindStringSubmatch(help(name))[1]
+		page := help(topic)
+		if !strings.Contains(page, "\n===") || !regexp.MustCompile("(tailor |`)"+name).MatchString(page) {
+			t.Errorf("the help of %s points to %s, which is not a page about it", name, topic)
+		}
 	}
 }

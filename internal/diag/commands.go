@@ -69,7 +69,7 @@ func tailorFromStart(p Printer, command string) string {
 		})
 	}
 	name := cmp.Or(words[1:]...)
-	if has("--help") || name == "completion" || name == "version" {
+	if has("--help") || name == "help" || name == "completion" || name == "version" {
 		return command
 	}
 	if p.StartDir != "" && !has("-C", "--directory") {

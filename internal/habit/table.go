@@ -50,7 +50,8 @@ var commands = []Habit{
 	{Command, "bases", "", "tailor does not download the files of `baseImages`, so fetch them yourself; " +
 		"`tailor build --dry-run` names those that are missing"},
 	{Command, "notice", "", "the licenses of tailor and of its libraries are in the release archive"},
-	{Command, "man docs usage", "--help", ""},
+	{Command, "usage", "--help", ""},
+	{Command, "man docs", "help topics", ""},
 	{Command, "edit set patch label", "explain --blame CELL",
 		"tailor has no such command: edit the file that a value comes from, or edit an exported config and absorb it"},
 	{Command, "distclean uninstall rmi", "clean --dry-run CELLS", "without `--dry-run`, this deletes the built images"},

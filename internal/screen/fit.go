@@ -64,7 +64,7 @@ func (t Terminal) firstMoved(r row) int {
 // wrapsIn reports whether field is easy to read in a column of that width.
 func wrapsIn(field string, width int) bool {
 	tooWide := func(part string) bool { return trimmedWidth(part) > width }
-	return width >= minColumn && !slices.ContainsFunc(splitPhrases(field), func(phrase string) bool {
+	return width >= minColumn && !slices.ContainsFunc(SplitPhrases(field), func(phrase string) bool {
 		if strings.Contains(phrase, "`") {
 			return tooWide(phrase)
 		}
@@ -89,7 +89,7 @@ type row struct {
 func splitRow(line string) row {
 	text := strings.TrimLeft(line, " ")
 	r := row{indent: len(line) - len(text), fields: []string{""}}
-	for _, phrase := range splitPhrases(text) {
+	for _, phrase := range SplitPhrases(text) {
 		if strings.HasSuffix(r.fields[len(r.fields)-1], "  ") && phrase != "" {
 			r.fields = append(r.fields, "")
 		}

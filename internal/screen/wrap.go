@@ -10,7 +10,7 @@ func (t Terminal) Wrap(line string, hang int) string {
 	}
 	text := strings.TrimLeft(line, " ")
 	w := wrapper{width: t.Width, hang: hang, line: line[:len(line)-len(text)]}
-	for _, phrase := range splitPhrases(text) {
+	for _, phrase := range SplitPhrases(text) {
 		w.addPhrase(phrase)
 	}
 	return w.done.String() + strings.TrimRight(w.line, " ")
@@ -34,7 +34,7 @@ type wrapper struct {
 	line        string          // the current line
 }
 
-// addPhrase adds a result of splitPhrases. If no line has room for it, it is split at spaces, and then at commas.
+// addPhrase adds a result of SplitPhrases. If no line has room for it, it is split at spaces, and then at commas.
 func (w *wrapper) addPhrase(phrase string) {
 	switch {
 	case w.hang+trimmedWidth(phrase) <= w.width:
@@ -96,8 +96,8 @@ func (w *wrapper) startNewLine(nextWidth int) {
 	w.line = strings.Repeat(" ", max(0, min(w.hang, w.width-nextWidth)))
 }
 
-// splitPhrases splits text after each run of spaces, except between a pair of backquotes.
-func splitPhrases(text string) (phrases []string) {
+// SplitPhrases splits text after each run of spaces, except between a pair of backquotes.
+func SplitPhrases(text string) (phrases []string) {
 	start := 0
 	for i := 0; i < len(text); i++ {
 		switch {

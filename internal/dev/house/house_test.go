@@ -52,7 +52,8 @@ var layers = []layer{
 	{"internal/watch", nil, "knows directories and their news"},
 	{"internal/revision", []string{"internal/view", "internal/relpath"}, "knows git and directories, nothing of tailor"},
 	{"internal/shell", nil, "knows shells, nothing of tailor"},
-	{"docs", nil, "a page of the manual"},
+	{"docs", nil, "the pages of the manual"},
+	{"internal/manual", withTrees("docs"), "formats the pages of the manual"},
 	{"docs/schema", nil, "files and their names"},
 
 	{"matrix", []string{"internal/diag", "internal/source"}, "knows no YAML"},
@@ -112,7 +113,7 @@ var layers = []layer{
 		"internal/cli",
 		[]string{
 			"render/...", "docs/schema", "matrix", "internal/habit", "internal/layout",
-			"docs", "internal/screen", "internal/yamltree",
+			"internal/manual", "internal/screen", "internal/yamltree",
 			"internal/diag", "internal/source", "internal/revision", "internal/shell", "internal/jsonout", "internal/relpath",
 		},
 		"reads flags and prints",

@@ -103,6 +103,7 @@ EXIT STATUS:
 ENVIRONMENT:
    NO_COLOR        set, it switches colours off
    GITHUB_ACTIONS  "true" makes --error-format github the default
+   TAILOR_PAGER    the pager for tailor help TOPIC; the default is PAGER, or else less
 
 FILES:
    tailor.yaml               marks the workspace, and holds what its images share

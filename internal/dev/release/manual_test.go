@@ -32,6 +32,11 @@ For scripts, ` + "`tailor \\-\\-version`" + ` prints only the first line.
 .TP
 .B \-h, \-\-help
 show help
+
+.SH SEE ALSO
+.TP
+.B tailor help cli
+read about this command in the manual
 `
 
 // macro is a line that a page may have for man itself.
