@@ -69,8 +69,8 @@ config: { input: { image: { path: own.vhdx } } }
 var rebuilds = []struct{ kind, change, want string }{
 	{"the first run", ":", "g h"},
 	{"a comment and times", "echo '# note' >>g/image.yaml; touch g/motd g/rpms/one.rpm", ""},
-	{"a value", "sed -i s/first/second/ g/by-e/a.yaml", "-s e=a"},
-	{"the value as before", "sed -i s/second/first/ g/by-e/a.yaml", "-s e=a"},
+	{"a value", "sed -i.old s/first/second/ g/by-e/a.yaml", "-s e=a"},
+	{"the value as before", "sed -i.old s/second/first/ g/by-e/a.yaml", "-s e=a"},
 	{"a new fragment", "mkdir g/by-arch; echo 'config: { iso: {} }' >g/by-arch/arm64.yaml", "-s arch=arm64"},
 	{"a removed fragment", "rm -r g/by-arch", "-s arch=arm64"},
 	{"an asset", "echo 2 >g/motd", "-s e=a"},
@@ -80,8 +80,8 @@ var rebuilds = []struct{ kind, change, want string }{
 	{"an RPM", "echo 2 >g/rpms/two.rpm", "-s e=a"},
 	{"repodata", "mkdir g/rpms/repodata; echo 2 >g/rpms/repodata/repomd.xml", ""},
 	{"an extra dependency", "echo 2 >g/version", "-s e=b"},
-	{"an option of the output", "sed -i 's/Level: 3/Level: 4/' g/by-e/a.yaml", "-s e=a"},
-	{"a slot", "sed -i s/one/two/ tailor.yaml", "g -s arch=amd64"},
+	{"an option of the output", "sed -i.old 's/Level: 3/Level: 4/' g/by-e/a.yaml", "-s e=a"},
+	{"a slot", "sed -i.old s/one/two/ tailor.yaml", "g -s arch=amd64"},
 	{"a base", "echo 2 >base/arm", "-s arch=arm64"},
 	{"an older base", "echo 3 >base/arm; touch -t 200101010000 base/arm", "-s arch=arm64"},
 	{"the base of a config", "echo 2 >h/own.vhdx", "h"},
@@ -90,8 +90,8 @@ var rebuilds = []struct{ kind, change, want string }{
 	{"the same base", "cp base/arm new; mv new base/arm", ""},
 	{"an older file over an image", "touch -t 200101010000 old; mv old artifacts/h_amd64_cosi.cosi", "h"},
 	{"Image Customizer", "echo '# new' >>../bin/imagecustomizer", "g h"},
-	{"another build directory", `sed -i "s/' >/' -- --build-dir tmp >/" Makefile build.sh`, ""},
-	{"the arguments", `sed -i "s/tmp >/tmp --cosi-compression-level 5 >/" Makefile build.sh`, "g h"},
+	{"another build directory", `sed -i.old "s/' >/' -- --build-dir tmp >/" Makefile build.sh`, ""},
+	{"the arguments", `sed -i.old "s/tmp >/tmp --cosi-compression-level 5 >/" Makefile build.sh`, "g h"},
 }
 
 // TestRebuilds runs the recipes of docs/how-to/build-step.md, with a stand-in for Image Customizer.

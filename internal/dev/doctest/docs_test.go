@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -169,6 +170,9 @@ func (d *docRun) console(block string) string {
 	d.t.Helper()
 	if d.dir == "" {
 		d.copyExample()
+	}
+	if runtime.GOOS != "linux" && (strings.Contains(block, " /proc/") || strings.Contains(block, " /dev/full")) {
+		return block // only Linux has these files
 	}
 	var out bytes.Buffer
 	for line := range strings.Lines(block) {
