@@ -12,7 +12,7 @@ env:
 jobs:
   check:
     runs-on: ubuntu-24.04
-    timeout-minutes: 30
+    timeout-minutes: 60
     permissions:
       contents: read
     steps:
@@ -23,7 +23,9 @@ jobs:
       - uses: actions/setup-go@d35c59abb061a4a6fb18e82ac0862c26744d6ab5 # v5.5.0
         with:
           go-version: "1.26"
+          check-latest: true
           cache: false # a release is built from nothing that others have put there
+      - run: go run golang.org/x/vuln/cmd/govulncheck@v1.11.0 ./...
       - run: bash .ci/run
 
   release:
@@ -40,6 +42,7 @@ jobs:
       - uses: actions/setup-go@d35c59abb061a4a6fb18e82ac0862c26744d6ab5 # v5.5.0
         with:
           go-version: "1.26"
+          check-latest: true
           cache: false
       - name: Notes
         run: |

@@ -13,6 +13,7 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v6"
 
 	"tailor/internal/dev/docpage"
+	"tailor/internal/dev/long"
 	"tailor/internal/diag"
 	"tailor/render"
 )
@@ -37,7 +38,7 @@ func TestAccepted(t *testing.T) {
 	}
 	t.Logf("accepted: %v", counts)
 	for name, least := range map[string]int{"tailor": 100, "image": 150, "fragment": 150} {
-		if counts[name] < least {
+		if counts[name] < long.Rounds(least/4, least) {
 			t.Errorf("there are %d files of %s, too few to mean something", counts[name], name)
 		}
 	}
@@ -57,8 +58,9 @@ func workspaces(t *testing.T) []string {
 			roots = append(roots, dir)
 		}
 	}
-	for _, name := range files(t, "../../testdata/script", ".txtar") {
-		unpack(txtar.Parse([]byte(read(t, name))))
+	scripts := files(t, "../../testdata/script", ".txtar")
+	for i := 0; i < len(scripts); i += long.Rounds(10, 1) { // the docs alone have an example of every error
+		unpack(txtar.Parse([]byte(read(t, scripts[i]))))
 	}
 	for _, name := range append(files(t, "..", ".md"), "../../README.md") {
 		for _, example := range docpage.Examples(read(t, name)) {
