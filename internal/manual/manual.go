@@ -87,7 +87,7 @@ func (m Manual) List(t screen.Terminal) string {
 
 // Page returns the text of a topic.
 func (m Manual) Page(topic Topic, t screen.Terminal) string {
-	return m.newPrinter(topic.page, t).print(splitBlocks(read(topic.page)))
+	return m.newPrinter(topic.page, t).format(splitBlocks(read(topic.page)))
 }
 
 // ErrorEntry returns the text that explains a code such as T0401, or "" if there is no such code.
@@ -100,7 +100,7 @@ func (m Manual) ErrorEntry(code string, t screen.Terminal) string {
 	if end := slices.IndexFunc(blocks, func(b block) bool { return b.kind == heading }); end >= 0 {
 		blocks = blocks[:end]
 	}
-	return m.newPrinter(errorsPage, t).print(blocks)
+	return m.newPrinter(errorsPage, t).format(blocks)
 }
 
 // read returns the Markdown of a page.

@@ -41,7 +41,7 @@ func TestPages(t *testing.T) {
 			if b.kind == code {
 				continue
 			}
-			text := p.print([]block{b})
+			text := p.format([]block{b})
 			isTooWide := func(line string) bool { return screen.Width(line) > 80 }
 			if slices.ContainsFunc(strings.Split(text, "\n"), isTooWide) {
 				t.Errorf("%s: this does not fit:\n%s", topic.page, text)
@@ -91,7 +91,7 @@ func TestPrint(t *testing.T) {
 		},
 	} {
 		p := Open([]string{"build"}).newPrinter("reference/cli.md", screen.Terminal{Width: 55})
-		if diff := cmp.Diff(tt.want+"\n", p.print(splitBlocks(tt.markdown))); diff != "" {
+		if diff := cmp.Diff(tt.want+"\n", p.format(splitBlocks(tt.markdown))); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}
 	}

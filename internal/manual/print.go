@@ -37,9 +37,11 @@ func (m Manual) newPrinter(page string, t screen.Terminal) *printer {
 	}
 }
 
-func (p *printer) print(blocks []block) string {
+// format returns the text of blocks, with an empty line between them.
+func (p *printer) format(blocks []block) string {
 	var out strings.Builder
-	for i, b := range blocks {
+	followsCaption := false
+	for _, b := range blocks {
 		p.pointedTo = map[string]bool{}
 		switch b.kind {
 		case heading:
@@ -49,11 +51,11 @@ func (p *printer) print(blocks []block) string {
 		case table:
 			out.WriteString(p.table(b.lines) + "\n\n")
 		case code:
-			isFile := i > 0 && blocks[i-1].kind == caption
-			out.WriteString(p.code(b, isFile) + "\n\n")
+			out.WriteString(p.code(b, followsCaption) + "\n\n")
 		case paragraph:
 			out.WriteString(p.paragraph(b.lines) + "\n\n")
 		}
+		followsCaption = b.kind == caption
 	}
 	return strings.TrimSuffix(out.String(), "\n")
 }

@@ -87,17 +87,18 @@ func (e *editor) editAfterDash(slots []slot, p editPlan, lines string) int {
 		return len(slots)
 	}
 	end := start
+	var comments strings.Builder
 	if firstKept > 0 {
 		line := e.slotBottom(slots[firstKept-1])
 		end = e.skipSpaces(line)
 		for i, h := range e.commentsAbove {
 			if h.start == line { // the start of this line is replaced, so its new comment moves into the replacement
-				lines += h.text
+				comments.WriteString(h.text)
 				e.commentsAbove[i].text = ""
 			}
 		}
 	}
-	e.replace(start, end, strings.TrimLeft(lines+spaces(e.column(start)), " "))
+	e.replace(start, end, strings.TrimLeft(lines+comments.String()+spaces(e.column(start)), " "))
 	return firstKept
 }
 
