@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"tailor/internal/dev/long"
 	"tailor/internal/textdiff"
 )
 
@@ -65,7 +66,9 @@ func TestTooDifferent(t *testing.T) {
 		return b.String()
 	}
 	refused := head + "too different to show\n"
-	for _, is := range []string{many(40_000, 7_919), many(1_200_000, 1)} {
+	others := []struct{ lines, step int }{{40_000, 7_919}, {1_200_000, 1}}
+	for _, other := range others[:long.Rounds(1, len(others))] {
+		is := many(other.lines, other.step)
 		if got := textdiff.Unified("old", "new", many(40_000, 1), is); got != refused {
 			t.Errorf("got %.100q", got)
 		}

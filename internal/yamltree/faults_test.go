@@ -10,6 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"tailor/internal/dev/long"
 	"tailor/internal/source"
 	"tailor/internal/yamltree"
 )
@@ -203,8 +204,9 @@ func TestParseLimits(t *testing.T) {
 // TestParseHostile checks that texts which are made to cost much time or memory are answered soon.
 func TestParseHostile(t *testing.T) {
 	t.Parallel()
+	sizes := []int{32 << 10, yamltree.MaxFile}
 	for _, word := range []string{"[", "{a: ", "- ", "? ", "a: |\n", "\"", "*a ", "&a ["} {
-		for _, size := range []int{yamltree.MaxFile, 32 << 10} {
+		for _, size := range sizes[:long.Rounds(1, len(sizes))] {
 			f := source.New("f.yaml", []byte(strings.Repeat(word, size/len(word))))
 			_, faults := yamltree.Parse(f)
 			if len(faults) == 0 {

@@ -32,7 +32,7 @@ func TestSavedDuringAbsorb(t *testing.T) {
 	t.Parallel()
 	const edited, saved = "wide_p_amd64_cosi.yaml", "version: 3\n"
 	for _, name := range []string{edited, "wide_q_amd64_cosi.yaml"} {
-		for n := 1; ; n += long.Rounds(7, 1) {
+		for n := 1; ; n += long.Rounds(19, 1) {
 			dir := t.TempDir()
 			o := wideWorkspace(t, dir, 1, 1)
 			config := filepath.Join(dir, name)

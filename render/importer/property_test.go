@@ -24,7 +24,7 @@ import (
 // is lost.
 func TestImportIsEqual(t *testing.T) {
 	t.Parallel()
-	cases := long.Rounds(150, 2_000)
+	cases := long.Rounds(40, 2_000)
 	place := render.Place{Dir: t.TempDir(), Marker: "image.yaml", Standalone: true}
 	render.Parallel(cases, 2, func(_, seed int) {
 		configs := drifted(rand.New(rand.NewPCG(uint64(seed), 0)))
@@ -62,7 +62,7 @@ func TestImportIsEqual(t *testing.T) {
 func TestRepositoryIsEqual(t *testing.T) {
 	t.Parallel()
 	const allowed = "warnings: { T0131: off, T0481: off }\n" // the configs have empty items, and sizes without a unit
-	for seed := range long.Rounds(5, 30) {
+	for seed := range long.Rounds(2, 30) {
 		dir := t.TempDir()
 		configs := repository(maker{rand.New(rand.NewPCG(uint64(seed), 1))})
 		os.WriteFile(filepath.Join(dir, "tailor.yaml"), []byte(allowed), 0o666)

@@ -41,6 +41,8 @@ func TestHelp(t *testing.T) {
 			names = append(names, strings.Fields(line)[0])
 		}
 	}
+	workspace := t.TempDir()
+	runHelp(t, workspace, helpSetup)
 	for _, name := range names {
 		t.Run("tailor "+name, func(t *testing.T) {
 			t.Parallel()
@@ -56,7 +58,9 @@ func TestHelp(t *testing.T) {
 			if len(examples) < 2 {
 				t.Errorf("there are %d examples", len(examples))
 			}
-			runHelp(t, dir, helpSetup)
+			if err := os.CopyFS(dir, os.DirFS(workspace)); err != nil {
+				t.Fatal(err)
+			}
 			for _, m := range examples {
 				switch {
 				case strings.HasPrefix(m[1], "tailor init "):

@@ -8,6 +8,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"tailor/internal/dev/long"
 )
 
 // TestLibraryPage builds the programs of the page in another module, and compares what they print.
@@ -33,7 +35,7 @@ func TestLibraryPage(t *testing.T) {
 		return string(printed)
 	}
 	run("go", "mod", "edit", "-require", "tailor@v0.0.0", "-replace", "tailor="+repository(t))
-	for i, program := range programs {
+	for i, program := range programs[:long.Rounds(1, len(programs))] {
 		name := filepath.Join("cmd", strconv.Itoa(i), "main.go")
 		module.file(name, program[1])
 		if got := run("go", "run", name); got != program[2] {

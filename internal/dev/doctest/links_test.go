@@ -27,6 +27,10 @@ func TestLinks(t *testing.T) {
 	t.Parallel()
 	pages := append(manual(t), "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md")
 	indexed := map[string]bool{"README.md": true, "CHANGELOG.md": true, "docs/README.md": true}
+	headings := map[string][]string{}
+	for _, page := range pages {
+		headings[page] = anchors(readPage(t, page))
+	}
 	for _, page := range pages {
 		for _, to := range docpage.Links(readPage(t, page)) {
 			name, anchor, _ := strings.Cut(to, "#")
@@ -39,7 +43,7 @@ func TestLinks(t *testing.T) {
 			}
 			if _, err := os.Stat(root + name); err != nil {
 				t.Errorf("%s links to %s, which is not there", page, to)
-			} else if anchor != "" && !slices.Contains(anchors(readPage(t, name)), anchor) {
+			} else if anchor != "" && !slices.Contains(headings[name], anchor) {
 				t.Errorf("%s links to %s, but %s has no such heading", page, to, name)
 			}
 		}

@@ -151,7 +151,7 @@ func TestRebuildRule(t *testing.T) {
 			steps := slices.Repeat(slices.Sorted(maps.Keys(ruleSteps)), 2)
 			h.random.Shuffle(len(steps), func(i, j int) { steps[i], steps[j] = steps[j], steps[i] })
 			h.mustBuild("")
-			for _, step := range steps[:long.Rounds(12, len(steps))] {
+			for _, step := range steps[:long.Rounds(4, len(steps))] {
 				h.count++
 				h.log = append(h.log, step)
 				ruleSteps[step](h)

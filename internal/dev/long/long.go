@@ -1,8 +1,7 @@
 // Package long skips tests that take long, unless the environment has TAILOR_LONG=1.
 //
-// Without it, `go test ./...` takes less than a minute and tests every rule once. With it, as in .ci/run, there are
-// also tests with kills, races, full disks, make, real shells and the real Image Customizer, and random tests have more
-// rounds.
+// Without it, `go test ./...` tests every feature with its common cases. With it, as in .ci/run, there are also rarer
+// cases, kills, races, full disks, real shells and the real Image Customizer, and random tests have more rounds.
 package long
 
 import (

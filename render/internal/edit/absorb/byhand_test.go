@@ -19,7 +19,7 @@ import (
 	"tailor/render/engine"
 )
 
-var histories = flag.Int("histories", long.Rounds(2, 12), "how many seeds TestEditsByHand tries")
+var histories = flag.Int("histories", long.Rounds(1, 12), "how many seeds TestEditsByHand tries")
 
 const handWritten = `name: img
 fileName: ${role}-${boot}

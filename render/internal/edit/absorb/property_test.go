@@ -17,7 +17,7 @@ import (
 	"tailor/render/engine"
 )
 
-var cases = flag.Int("cases", long.Rounds(12, 100), "how many seeds TestProperty tries")
+var cases = flag.Int("cases", long.Rounds(3, 100), "how many seeds TestProperty tries")
 
 // TestProperty runs absorb twice, rename and remove in random workspaces, in any order. Each command must change the
 // bundles only as it was asked to, or refuse for a documented cause and write nothing.
