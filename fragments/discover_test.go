@@ -157,7 +157,7 @@ func TestDiscoverLinks(t *testing.T) {
 		"by-edition+arch":        "../linked",
 		"by-channel":             "../../outside",
 		"by-arch":                "by-arch",
-		"By-edition":             "../linked",
+		"By_arch":                "../linked",
 		"by_edition":             "nowhere",
 		"by-feature":             "../linked/lite.yaml",
 	} {
@@ -172,7 +172,7 @@ func TestDiscoverLinks(t *testing.T) {
 		t.Error(diff)
 	}
 	want := []string{
-		"T0331 By-edition", "T0701 by-arch", "T0701 by-channel", "T0701 by-edition/lite.yaml", "T0701 by-edition/pro.yaml",
+		"T0331 By_arch", "T0701 by-arch", "T0701 by-channel", "T0701 by-edition/lite.yaml", "T0701 by-edition/pro.yaml",
 		"T0330 by-edition/sub.yaml", "T0325 by-edition+arch/lite.yaml",
 	}
 	if diff := cmp.Diff(want, brief(faults)); diff != "" {

@@ -36,7 +36,7 @@ jobs:
       - run: bash .ci/run
 
   macos:
-    runs-on: macos-15-intel # like the job above, the tests of `tailor build` run on amd64
+    runs-on: macos-15-intel # some tests of `tailor build` assume amd64
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2

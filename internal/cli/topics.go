@@ -3,8 +3,10 @@ package cli
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"tailor/internal/diag"
+	"tailor/internal/habit"
 	"tailor/internal/manual"
 	"tailor/internal/shell"
 )
@@ -38,11 +40,23 @@ func (inv *invocation) showTopic(ctx context.Context) error {
 	return nil
 }
 
-// unknownTopicHelp suggests the topics that are about word, a command or topic with a similar name, or the topics that
-// mention word most often.
+// unknownTopicHelp suggests the topics that are about word, tailor's equivalent of another tool's command, a similar
+// name, or the topics that mention word most often.
 func (inv *invocation) unknownTopicHelp(pages manual.Manual, word string) string {
+	if strings.HasPrefix(word, "$") { // `$remove` is not a typo of the command
+		return "see " + helpCommands([]string{"directives", "interpolation"})
+	}
 	if titled := pages.Titled(word); len(titled) > 0 {
 		return "see " + helpCommands(titled)
+	}
+	if h, isHabit := habit.Find(word, habit.Command); isHabit {
+		command, _, _ := strings.Cut(strings.Replace(h.Ours, "WRITE", "render", 1), " ")
+		if command == "" {
+			return h.Says
+		}
+		if inv.findCommand(command) != nil {
+			return "see " + helpCommands([]string{command})
+		}
 	}
 	names := append(inv.commandNames(), allTopics)
 	for _, topic := range pages {

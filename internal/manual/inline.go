@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// markupPattern matches the markup within a line. Code matches too, so that nothing in it is taken for markup.
+// These patterns match the markup within a line. Code matches too, so that nothing in it is taken for markup.
 const (
 	codePattern   = "``.+?``|`[^`]+`"
 	markupPattern = codePattern +

@@ -10,8 +10,8 @@ import (
 )
 
 const (
-	pipeWidth = 80  // of prose that does not go to a terminal
-	maxWidth  = 100 // of prose on a wide terminal
+	pipeWidth = 80  // the width of prose in a pipe or a file
+	maxWidth  = 100 // the width of prose on a wide terminal
 	indent    = "  "
 )
 

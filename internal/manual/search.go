@@ -1,8 +1,8 @@
 package manual
 
 import (
+	"regexp"
 	"slices"
-	"strings"
 )
 
 // Titled returns the names of the topics that have word in their name or title.
@@ -30,13 +30,10 @@ func (m Manual) Mentioning(word string) (names []string) {
 }
 
 // countWord returns how often text has word or its plural, in upper or lower case.
-func countWord(text, word string) (count int) {
-	isSeparator := func(r rune) bool { return strings.ContainsRune(" \n`.,:;/-[]()", r) }
-	plural := word + "s"
-	for w := range strings.FieldsFuncSeq(text, isSeparator) {
-		if strings.EqualFold(w, word) || strings.EqualFold(w, plural) {
-			count++
-		}
+func countWord(text, word string) int {
+	pattern, err := regexp.Compile(`(?i)(^|\W)` + regexp.QuoteMeta(word) + `s?(\W|$)`)
+	if err != nil || word == "" { // the error is for invalid UTF-8
+		return 0
 	}
-	return count
+	return len(pattern.FindAllStringIndex(text, -1))
 }

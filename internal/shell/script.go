@@ -30,8 +30,8 @@ type Assignment struct {
 // Assignments returns where a script sets variables, also in the scripts that it writes with here-documents.
 func Assignments(script string) (found []Assignment) {
 	add := func(name string, n syntax.Node) {
-		start, end := Span(n)
 		if syntax.ValidName(name) {
+			start, end := Span(n)
 			found = append(found, Assignment{name, start, min(end, len(script))})
 		}
 	}

@@ -20,8 +20,8 @@ func Groups(configs []Config) [][]Config {
 		values[c.Name] = map[string]bool{}
 		names[c.Name] = map[string]bool{}
 		for _, l := range yamltree.Lines(c.root()) {
-			at := l.Steps.General().String()
 			if l.Node.Size() == 1 {
+				at := l.Steps.General().String()
 				values[c.Name][at] = true
 				values[c.Name][at+"="+l.Node.Value] = true
 			}

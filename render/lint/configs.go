@@ -56,8 +56,8 @@ func (l *Linter) reportConfigWarnings() {
 	}
 	explained := map[*source.File][]source.Span{}
 	for _, d := range l.report.All() {
-		at := d.Primary().Span
 		if slices.Contains(rootCauseCodes, d.Code) {
+			at := d.Primary().Span
 			explained[at.File] = append(explained[at.File], at)
 		}
 	}

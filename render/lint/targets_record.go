@@ -38,8 +38,8 @@ func (l *Linter) recordTargets(p directives.Place, all []*facts) {
 
 // recordForce records whether n, if it is a `$force`, has another value to override, in an earlier or a later layer.
 func (l *Linter) recordForce(n *yamltree.Node, hasTarget bool) {
-	q := effectKey{render.CodeNoTarget, n.Span}
 	if n.Get(directives.KeyForce) != nil {
+		q := effectKey{render.CodeNoTarget, n.Span}
 		l.effectOf(q).lackedTarget = true
 		l.effectOf(q).effective = l.effectOf(q).effective || hasTarget
 	}

@@ -316,7 +316,8 @@ func TestFanOut(t *testing.T) {
 			t.Parallel()
 			b := newBuild(t, "git")
 			b.run("cp -R . \"../it's two words\"")
-			b.run("git init -q && git add . && git commit -q -m one && sed -i.old 's/: gateway-pro/: other/' gateway/by-edition/pro.yaml")
+			b.run("git init -q && git add . && git commit -q -m one")
+			b.run("sed -i.old 's/: gateway-pro/: other/' gateway/by-edition/pro.yaml")
 			b.run("tailor render -q -o whole " + tt.selection)
 			jobs := b.arguments(b.run("tailor matrix " + tt.flags + " " + tt.selection))
 			if len(jobs) < 3 {

@@ -147,8 +147,8 @@ func (im *Import) warnOfIdlePatterns() {
 				pattern.Each(c.Root, func(_ yamltree.Path, n *yamltree.Node) { matches = matches || n.Kind == yamltree.List })
 			}
 		}
-		arg := im.IgnoreOrder[i]
 		if !matches {
+			arg := im.IgnoreOrder[i]
 			im.Report.Add(diag.Warn(render.CodeIdlePolicy, arg.Span, "no config has a list at `"+arg.Value+"`",
 				"write the path of a list, such as `os.packages.install`"))
 		}
@@ -189,8 +189,8 @@ func (im *Import) mixesFiles(img *Image) bool {
 	texts := map[string]string{}
 	dirs := map[string]bool{}
 	for _, f := range img.Written[1:] {
-		name := im.onDisk(path.Join(img.Dir, f.Path))
 		if f.Fragment == nil {
+			name := im.onDisk(path.Join(img.Dir, f.Path))
 			texts[name] = f.Text
 			dirs[filepath.Dir(name)] = true
 		}

@@ -87,7 +87,8 @@ func (im *Import) config(arg render.Arg) []importer.Config {
 		im.Report.Add(diag.New(importer.CodeNotOne, arg.Span, "`"+arg.Value+"` is in another workspace",
 			"import it with a separate command"))
 	case configs[0].File != nil:
-		configs[0].File.Path = name // diagnostics have paths in the workspace
+		// Diagnostics have paths in the workspace.
+		configs[0].File.Path = name
 		configs[0].Dir = path.Dir(name)
 		im.Report.Add(faults...)
 		return configs

@@ -33,8 +33,8 @@ func (e Editor) AddCell(a Addition) error {
 	cell := a.Cell
 	err := e.EditDefinition(func(def *yamltree.Node) *yamltree.Node {
 		for i, p := range cell {
-			at := yamledit.Keys("matrix", p.Axis)
 			if !slices.Contains(m[i].Values, p.Value) {
+				at := yamledit.Keys("matrix", p.Axis)
 				def = yamledit.With(def, at, WithValues(def.At(at), p.Value))
 				m[i].Values = append(slices.Clip(m[i].Values), p.Value)
 			}

@@ -44,10 +44,10 @@ func (d *Draft) Apply(s Step) bool {
 	if outcomes == nil {
 		return false
 	}
-	first := s.Cells[0]
 	if s.Says != "" {
 		d.done = append(d.done, g)
 	} else if s.Changes {
+		first := s.Cells[0]
 		for _, ch := range subtractChanges(first.changes, outcomes[first].changes) {
 			d.done = append(d.done, &group{first: ch, cells: s.Cells, records: g.records})
 		}

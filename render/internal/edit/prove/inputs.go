@@ -100,8 +100,7 @@ func (p *proof) isBaseCell(c bundle.InputChange) bool {
 // that has other data.
 func (p *proof) checkBaseCell(c inputDiff) {
 	name := c.name
-	was := c.was
-	now := c.now
+	was, now := c.was, c.now
 	switch {
 	case c.Old == nil || c.New == nil:
 		p.markIfUnintended(now, name)
