@@ -74,9 +74,9 @@ func (inv *invocation) unknownTopicHelp(pages manual.Manual, word string) string
 // helpCommands lists the commands that show the first few of topics.
 func helpCommands(topics []string) string {
 	const most = 4
-	commands := make([]string, min(len(topics), most))
-	for i := range commands {
-		commands[i] = "tailor help " + topics[i]
+	commands := make([]string, 0, most)
+	for _, topic := range topics[:min(len(topics), most)] {
+		commands = append(commands, "tailor help "+topic)
 	}
 	return diag.Either(commands)
 }
