@@ -23,7 +23,7 @@ import (
 // The tests of this file hold the promises of docs/compatibility.md. They only read testdata/compat, also with -update.
 
 // releases are the archives there, the latest last.
-var releases = []string{"edc4a4f", "da2dd33", "6cd41a3", "c01ae38", "81deb9f1"}
+var releases = []string{"edc4a4f", "da2dd33", "6cd41a3", "c01ae38", "81deb9f1", "20848f74"}
 
 // contradicted are the JSON fields that a later release changed. Each has an upgrade note.
 var contradicted = map[string][]string{
