@@ -35,14 +35,25 @@ func TestScript(t *testing.T) {
 	testscript.Run(t, scripts("2"))
 }
 
-// TestScriptWorkers runs the same scripts with one worker and with many: nobody can tell how many there are.
+// TestScriptWorkers runs the scripts on merging, rendering and lints with one worker and with many: nobody can tell how
+// many there are.
 func TestScriptWorkers(t *testing.T) {
 	long.Test(t)
 	t.Parallel()
+	var files []string
+	for _, feature := range []string{"merge", "directives", "fragments", "include", "params", "render", "lint"} {
+		names, _ := filepath.Glob("testdata/script/" + feature + "*.txtar") // the pattern is valid
+		if names == nil {
+			t.Fatalf("no script is named after %s", feature)
+		}
+		files = append(files, names...)
+	}
 	for _, workers := range []string{"1", "8"} {
 		t.Run(workers, func(t *testing.T) {
 			t.Parallel()
 			params := scripts(workers)
+			params.Dir = ""
+			params.Files = files
 			params.UpdateScripts = false
 			testscript.Run(t, params)
 		})
