@@ -32,6 +32,9 @@ var templates embed.FS
 // allKeys is the setting of templates/tailor.yaml that a lone image must have itself.
 const allKeys = "  imageCustomizer: true # warn of every unknown key and value, not only of likely typos\n"
 
+// diskPath is where an image has the disk layout that all templates share.
+const diskPath = "layouts/disk.yaml"
+
 // Names are the templates for a workspace, the simplest first.
 var Names = []string{"simple", "base", "advanced"}
 
@@ -59,14 +62,16 @@ func Workspace(template, name string) (files, schemas []File, next [][]string) {
 		{"tailor add axis edition home pro", "turn it into two configs, one for each edition"},
 	}
 	files = []File{file("tailor.yaml", "tailor.yaml", name)}
+	disk := file("disk.yaml", path.Join(name, diskPath), name)
 	kinds := schema.Names
 	switch template {
 	case "simple":
 		files = []File{file("image.yaml", "image.yaml", name)}
 		kinds = []string{"image", "fragment"}
 		files[0].words = append(files[0].words, "\nchecks:\n", "\nchecks:\n"+allKeys)
+		files[0].words = append(files[0].words, "    $include: "+diskPath+"\n", inlineDisk())
 	case "base":
-		files = append(files, file("image.yaml", path.Join(name, "image.yaml"), name))
+		files = append(files, file("image.yaml", path.Join(name, "image.yaml"), name), disk)
 	case "advanced":
 		for _, pattern := range []string{"advanced/*.yaml", "advanced/*/*.yaml"} {
 			names, _ := fs.Glob(templates, "templates/"+pattern) // the pattern is valid
@@ -75,12 +80,20 @@ func Workspace(template, name string) (files, schemas []File, next [][]string) {
 				files = append(files, file(t, name+strings.TrimPrefix(t, "advanced"), name))
 			}
 		}
+		files = append(files, disk)
 		next = [][]string{
 			{"tailor explain " + name + "_pro_arm64_cosi", "show what this config is made of"}, next[0],
 			{"tailor build -s edition=home", "build one image, with Docker"},
 		}
 	}
 	return files, forEditors(kinds...), next
+}
+
+// inlineDisk returns the disk layout without its comment, indented for `storage` in an image.yaml.
+func inlineDisk() string {
+	text, _ := templates.ReadFile("templates/disk.yaml") // it is embedded
+	lines := slices.Collect(strings.Lines(string(text)))[1:]
+	return "    " + strings.Join(lines, "    ")
 }
 
 // forEditors returns the files that `tailor schema --write` writes in a new workspace.

@@ -27,27 +27,40 @@ merge:
 config:
   previewFeatures: [input-image-oci] # for a base from a registry
   # The content of the file goes here. Its path starts at this directory.
-  storage:
+  storage: # the disk of the base has no room for packages
     $include: layouts/disk.yaml
   os:
     bootloader:
-      resetType: hard-reset
+      resetType: hard-reset # new partitions need this
     hostname: ${name}
     # Lists are appended: a fragment adds packages.
     packages:
       install:
         - openssh-server
+      remove:
+        - dracut-hostonly # it limits the initramfs to the drivers of the machine that builds
     services:
       enable:
         - sshd
+        - systemd-networkd
     users:
       - name: operator
+        # To log in, put your public key beside this file, and add:
+        # sshPublicKeyPaths: [operator.pub]
     additionalFiles:
       - destination: /etc/motd
         content: |
           This is ${product}, ${edition} edition, ${arch}.
+      - destination: /etc/systemd/network/80-dhcp.network
+        permissions: "644"
+        content: |
+          [Match]
+          Name=en* eth*
+          [Network]
+          DHCP=yes
 
-# Image Customizer refuses two partitions or users with one name, but does not say where. These checks do.
+# Image Customizer refuses two partitions with one id, and takes a second user with the same name for an update of the
+# first. These checks report both, with their lines.
 checks:
   unique:
     - storage.disks[*].partitions[*].id

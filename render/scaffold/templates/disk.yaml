@@ -9,11 +9,5 @@ disks:
       - id: root
         size: ${rootSize}
 filesystems:
-  - deviceId: esp
-    type: fat32
-    mountPoint:
-      path: /boot/efi
-      options: umask=0077
-  - deviceId: root
-    type: ext4
-    mountPoint: /
+  - { deviceId: esp, type: fat32, mountPoint: { path: /boot/efi, options: umask=0077 } }
+  - { deviceId: root, type: ext4, mountPoint: / }
