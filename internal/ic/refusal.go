@@ -57,34 +57,73 @@ func (r Refusal) Cause() string {
 // Find returns the values of config that the error is most likely about: those that it quotes, or else one value of the
 // list item whose index it gives. There are several if the error does not distinguish them.
 func (r Refusal) Find(config *yamltree.Node) []*yamltree.Node {
+	quoted, inItem := r.candidates(config)
+	if quoted != nil {
+		return quoted
+	}
+	return inItem[:min(len(inItem), 1)]
+}
+
+// FindNamed is like [Refusal.Find], but does not guess. The error must come from the validation of a config, and a
+// value can stand for its list item only if one file has all of that item.
+func (r Refusal) FindNamed(config *yamltree.Node) []*yamltree.Node {
+	if !slices.ContainsFunc(r, func(line string) bool { return strings.HasPrefix(line, "invalid ") }) {
+		return nil
+	}
+	quoted, inItem := r.candidates(config)
+	isElsewhere := func(n *yamltree.Node) bool { return n.Span.File != inItem[0].Span.File }
+	if quoted != nil || slices.ContainsFunc(inItem, isElsewhere) {
+		return quoted
+	}
+	return inItem[:min(len(inItem), 1)]
+}
+
+// Places returns those lines of the error that may give a line of the config or the path of one of its values. A line
+// number in any other line is that of another file, such as grub.cfg.
+func (r Refusal) Places() string {
+	if slices.Contains(r, "yaml: unmarshal errors:") {
+		return strings.Join(r, "\n")
+	}
+	return strings.Join(slices.DeleteFunc(slices.Clone(r), regexp.MustCompile(`(?i)\bline:?\s+\d`).MatchString), "\n")
+}
+
+// IsAboutOtherFile reports whether the error is about the content of a base config or a package list.
+func (r Refusal) IsAboutOtherFile() bool {
+	return lastGroup(`^failed to (load base config|read package list file) `, r) != ""
+}
+
+// candidates returns the values of config that the error quotes, as far as their keys fit its words equally well. If it
+// gives the index of a list item, inItem has all values of that item, the best fit first.
+func (r Refusal) candidates(config *yamltree.Node) (quoted, inItem []*yamltree.Node) {
 	syntax := refusalSyntax()
 	text := strings.Join(r, "\n")
 	items := syntax.index.FindAllStringSubmatch(text, -1)
 	words := syntax.word.FindAllString(strings.ToLower(text), -1)
-	best := func(wanted func(*yamltree.Node) bool) (found []*yamltree.Node) {
-		bestScore := 0
-		yamltree.Path{{Index: -1, Wild: yamltree.Deep}}.Each(config, func(path yamltree.Path, n *yamltree.Node) {
-			if n.Kind != yamltree.Scalar || n.Span.IsZero() || !wanted(n) || !matchesItemIndexes(path, items) {
-				return
-			}
-			if score := keyMatchScore(path, words); score > bestScore {
-				bestScore = score
-				found = []*yamltree.Node{n}
-			} else if score == bestScore {
-				found = append(found, n)
-			}
-		})
-		return found
+	var values []*yamltree.Node
+	score := map[*yamltree.Node]int{}
+	yamltree.Path{{Index: -1, Wild: yamltree.Deep}}.Each(config, func(path yamltree.Path, n *yamltree.Node) {
+		if n.Kind == yamltree.Scalar && !n.Span.IsZero() && matchesItemIndexes(path, items, words) {
+			values = append(values, n)
+			score[n] = max(score[n], keyMatchScore(path, words))
+		}
+	})
+	slices.SortStableFunc(values, func(a, b *yamltree.Node) int { return score[b] - score[a] })
+	if items != nil {
+		inItem = values
 	}
 	for _, line := range slices.Backward(r) {
 		for _, m := range syntax.quoted.FindAllStringSubmatch(line, -1) {
-			if found := best(func(n *yamltree.Node) bool { return n.Value == m[1]+m[2]+m[3] }); found != nil {
-				return found
+			for _, n := range values {
+				if n.Value == m[1]+m[2]+m[3] && (quoted == nil || score[n] == score[quoted[0]]) {
+					quoted = append(quoted, n)
+				}
+			}
+			if quoted != nil {
+				return quoted, inItem
 			}
 		}
 	}
-	found := best(func(*yamltree.Node) bool { return items != nil })
-	return found[:min(len(found), 1)]
+	return nil, inItem
 }
 
 // Sections returns the parts of a config that the error names, directly or by one of their keys. A part is a top-level
@@ -114,11 +153,12 @@ func (r Refusal) Sections() (sections []yamltree.Path) {
 }
 
 // matchesItemIndexes reports whether path passes, in order, through the list items that an error names, such as `disk
-// at index 0`. items are the submatches of the index pattern.
-func matchesItemIndexes(path yamltree.Path, items [][]string) bool {
+// at index 0`. items are the submatches of the index pattern, and words all words of the error, in lower case.
+func matchesItemIndexes(path yamltree.Path, items [][]string, words []string) bool {
 	for i := 1; i < len(path) && len(items) > 0; i++ {
 		noun := strings.ToLower(items[0][1])
-		isNamed := strings.Contains(strings.ToLower(path[i-1].Key), noun) || noun == "value"
+		list := strings.ToLower(path[i-1].Key)
+		isNamed := strings.Contains(list, noun) || noun == "value" && slices.Contains(words, list)
 		if isNamed && strconv.Itoa(path[i].Index) == items[0][2] {
 			items = items[1:]
 		}

@@ -110,8 +110,13 @@ func (t *tailBuffer) Write(b []byte) (int, error) {
 // CleanOutput returns output without ANSI colors, whitespace at the ends of lines, and empty lines at its start and
 // end.
 func CleanOutput(output []byte) string {
-	invisible := regexp.MustCompile(`(?m)\x1b\[[0-9;]*m|[ \t\r]+$`)
-	return strings.Trim(invisible.ReplaceAllString(string(output), ""), "\n")
+	trailing := regexp.MustCompile(`(?m)[ \t\r]+$`)
+	return strings.Trim(trailing.ReplaceAllString(WithoutColors(string(output)), ""), "\n")
+}
+
+// WithoutColors returns text without ANSI colors.
+func WithoutColors(text string) string {
+	return regexp.MustCompile(`\x1b\[[0-9;]*m`).ReplaceAllString(text, "")
 }
 
 // Shorten returns the last 40 lines of a text, with at most 200 characters of each.

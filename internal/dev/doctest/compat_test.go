@@ -197,6 +197,22 @@ func TestCompatArtifacts(t *testing.T) {
 	})
 }
 
+// TestCompatContainer has an image from the default container of a release. It is current for every runner, unless the
+// workspace names another container.
+func TestCompatContainer(t *testing.T) {
+	t.Parallel()
+	eachRelease(t, func(r release) {
+		if _, err := exec.LookPath("make"); err != nil || r.isBefore("20848f74") {
+			return
+		}
+		const there = `cd ../contained && chmod +x bin/* && export PATH="$PWD/bin:$PATH" TAILOR_IC_ARCH=amd64 && `
+		r.run(0, there+"tailor build && touch base.raw && tailor commands --ic docker --format make >images.mk && "+
+			"make -f images.mk && test ! -e log")
+		r.run(0, there+"echo '{ images: { members: [.] }, build: { container: ghcr.io/microsoft/imagecustomizer:1.6.0 } }' "+
+			">tailor.yaml && tailor build | grep 'the container changed'")
+	})
+}
+
 func TestCompatJSON(t *testing.T) {
 	t.Parallel()
 	eachRelease(t, func(r release) {

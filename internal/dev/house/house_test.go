@@ -106,8 +106,9 @@ var layers = []layer{
 	{"render/internal/load", tasks("bundle diff importer @changeset"), "finds workspaces and renders bundles"},
 	{"render/internal/compare", tasks("bundle diff internal/load internal/problem"), "reads the sides of a comparison"},
 	{"render/internal/exported", tasks("bundle output internal/load"), "says who changed a config"},
-	{"render/internal/checkwith", tasks("bundle output explain internal/problem"), "runs a checker"},
-	{"render/internal/build", tasks("output internal/calls internal/problem"), "runs calls"},
+	{"render/internal/trace", tasks("bundle explain"), "finds the sources that a program complains of"},
+	{"render/internal/checkwith", tasks("bundle output internal/trace internal/problem"), "runs a checker"},
+	{"render/internal/build", tasks("bundle output internal/calls internal/problem"), "runs calls"},
 	{"render/engine", tasks("..."), "calls the tasks"},
 	{
 		"internal/cli",

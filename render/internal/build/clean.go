@@ -150,11 +150,12 @@ func (c *cleaner) deleteRest(ctx context.Context, cell *recordedCell, images []*
 	}
 }
 
-// deleteLogs deletes the log of slug and those of its clones.
+// deleteLogs deletes the logs of slug and those of its clones.
 func (c *cleaner) deleteLogs(ctx context.Context, slug string) {
 	log := logFile(c.Images, c.Logs, slug)
 	for _, name := range namesIn(filepath.Dir(log)) {
-		if layout.WithoutCloneMark(name) == filepath.Base(log) {
+		plain := layout.WithoutCloneMark(name)
+		if plain == filepath.Base(log) || plain == filepath.Base(debugLogBeside(log)) {
 			c.delete(ctx, filepath.Join(filepath.Dir(log), name))
 		}
 	}

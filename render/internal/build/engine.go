@@ -28,8 +28,12 @@ func (b *builder) announceEngine() {
 			images = append(images, image)
 		}
 	}
-	if images != nil {
-		b.Inform("using `" + b.Program.Value + "` with the container " + strings.Join(images, ", "))
+	if images == nil {
+		return
+	}
+	b.Inform("using `" + b.Program.Value + "` with the container " + strings.Join(images, ", "))
+	if calls.SudoHidesProxy(b.list) {
+		b.Inform("note: to pass your proxy variables through sudo, write `--ic 'sudo -E " + calls.Engine(b.list) + "'`")
 	}
 }
 

@@ -21,6 +21,7 @@ const resolveWorkDir = "cd -P ."
 // container is what a call needs around its completed command. Its paths are those of the arguments.
 type container struct {
 	image      string
+	isDefault  bool     // the workspace names no container
 	inputs     []string // the inputs that have a mount of their own
 	outputDirs []string // the directories that root would otherwise create
 	owned      []string // what Image Customizer writes
@@ -29,8 +30,9 @@ type container struct {
 
 // addContainer sets the Program and the container of the call.
 func (c *callBuilder) addContainer() {
-	image, pull := c.chooseContainer()
-	c.call.container = container{image: image}
+	named, pull := c.chooseContainer()
+	image := cmp.Or(named, ic.Container)
+	c.call.container = container{image: image, isDefault: named == ""}
 	c.call.pullsHostArch = false // --platform decides
 	m := c.findMounts()
 	if name := m.unmountable(); name != "" {
@@ -43,6 +45,7 @@ func (c *callBuilder) addContainer() {
 	if pull != "" {
 		words = append(words, "--pull", pull)
 	}
+	words = append(words, c.proxyFlags()...)
 	words = append(words, "-v /dev:/dev")
 	if c.findExtraFlag(ic.FlagBuildDir) == nil {
 		words = append(words, "-v", containerBuildDir)

@@ -169,3 +169,12 @@ func (p *Planner) checkReservedFlags() []diag.Diagnostic {
 	}
 	return out
 }
+
+// OwnLogFile returns the file that the user's flags name with `--log-file`, or "".
+func OwnLogFile(c Call) string { return c.logFile }
+
+// HasLogFlag reports whether the user passes `--log-file` to c, among its flags or in the command.
+func HasLogFlag(l *List, c Call) bool {
+	return strings.Contains(l.options.Program, ic.FlagLogFile) ||
+		slices.ContainsFunc(c.Args, func(arg string) bool { return strings.HasPrefix(arg, ic.FlagLogFile) })
+}

@@ -44,3 +44,6 @@ func (p *Planner) checkSubstitutions() []diag.Diagnostic {
 	}
 	return warnings
 }
+
+// IsWrapped reports whether the calls of l start anything but Image Customizer or a container line that tailor writes.
+func IsWrapped(l *List) bool { return !l.program.isLocal }

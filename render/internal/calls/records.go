@@ -7,6 +7,7 @@ import (
 
 	"tailor/internal/layout"
 	"tailor/render"
+	"tailor/render/bundle"
 )
 
 // This file knows where the script keeps the results and records of builds. docs/internals/builds.md describes them.
@@ -61,8 +62,8 @@ func WorkspacePath(w *render.Workspace) string {
 	return filepath.Join(root, w.Marker())
 }
 
-// CellOf returns the cell that c builds, and its output.
-func CellOf(c Call) (*render.Cell, render.Output) { return c.config.Cell, c.config.Output }
+// ConfigOf returns the config that c builds, with its cell and its output.
+func ConfigOf(c Call) *bundle.Config { return c.config }
 
 // lastRecord returns the path of the record of the last build of the cell, whatever the name of its image was.
 func (l *List) lastRecord(c Call) string {

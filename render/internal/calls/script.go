@@ -8,6 +8,7 @@ import (
 	"sync"
 	"time"
 
+	"tailor/internal/ic"
 	"tailor/internal/layout"
 	"tailor/internal/shell"
 )
@@ -59,6 +60,8 @@ type Invocation struct {
 	// Log is the file to which the output of the script is appended. The script empties it when the build starts, and
 	// writes its own messages to descriptor 3.
 	Log string
+	// DebugLog, if set, is the `--log-file` of Image Customizer. The script creates it when the build starts.
+	DebugLog string
 	// Scratch makes it a dry run, which writes only into that directory. IsStale must then report whether a render
 	// would change a file or directory in the output directory.
 	Scratch string
@@ -129,6 +132,9 @@ func (l *List) scriptArgs(c Call, how Invocation) argGroups {
 	args.add("--path", l.program.searchPath)
 	args.addEach("--program", l.program.files)
 	args.add("--container", c.container.image)
+	if c.container.isDefault {
+		args.add("--old-container", ic.FormerContainer)
+	}
 	args.addEach("--variable", l.program.variables)
 	args.addInputs(c, how)
 	args.addEach("--given", c.givenPaths)
@@ -158,7 +164,12 @@ func (l *List) scriptArgs(c Call, how Invocation) argGroups {
 	}
 	args.add("--log", how.Log)
 	args.add("--scratch", how.Scratch)
-	return append(args, append([]string{"--", c.inWorkDir(l.programOf(c))}, c.Args...))
+	command := append([]string{"--", c.inWorkDir(l.programOf(c))}, c.Args...)
+	if how.DebugLog != "" {
+		args.add("--debug-log", argPath(how.DebugLog))
+		command = append(command, ic.FlagLogFile, argPath(how.DebugLog))
+	}
+	return append(args, command)
 }
 
 // addInputs appends the options for the files that c reads.

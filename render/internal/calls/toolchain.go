@@ -23,14 +23,15 @@ func DefaultContainer(w *render.Workspace) string {
 	return ic.Container
 }
 
-// chooseContainer returns the container image for the call, and when the engine should pull it, or "" for its default.
+// chooseContainer returns the container image that the workspace names for the call, and when the engine should pull
+// it. Each is "" for the default.
 func (c *callBuilder) chooseContainer() (image, pull string) {
 	if named := c.w.Settings.Container.Value; named != "" {
 		return named, ""
 	}
 	entry := c.toolchainEntry()
-	image = cmp.Or(toolchainImage(entry), ic.Container)
-	if !ic.IsContainerName(image) {
+	image = toolchainImage(entry)
+	if image != "" && !ic.IsContainerName(image) {
 		c.reportUnbuildable(ic.CodeArgument, labelOf(entry.Get("container")),
 			"`"+image+"` cannot be the name of a container image", "write a name such as `"+ic.Container+"`")
 	}

@@ -10,7 +10,7 @@ import (
 	"tailor/internal/subprocess"
 	"tailor/internal/yamltree"
 	"tailor/render/bundle"
-	"tailor/render/explain"
+	"tailor/render/internal/trace"
 )
 
 // refusal returns the diagnostics for a config that a program refused: one for each line that the output names, at the
@@ -24,18 +24,11 @@ func refusal(program string, config bundle.Config, said, end string) []diag.Diag
 		}
 		return diag.New(codeRefused, at, message, "")
 	}
-	lines := explain.Blame(config.Config)
-	paths := make([]string, len(lines))
-	for i, line := range lines {
-		paths[i] = strings.TrimPrefix(line.Path(), "config")
-	}
 	var out []diag.Diagnostic
-	for _, named := range subprocess.FindMentions(said, config.Path, paths) {
-		if line := lines[named.Line-1]; !line.Span.IsZero() {
-			d := fault(line.Span, named.Text)
-			d.Labels[0].Via = line.Node.Via.Sites()
-			out = append(out, d)
-		}
+	for _, m := range trace.Mentions(&config, said) {
+		d := fault(m.At.Span, m.Text)
+		d.Labels[0] = m.At
+		out = append(out, d)
 	}
 	chain := ic.ParseRefusal(said)
 	if len(out) == 0 {

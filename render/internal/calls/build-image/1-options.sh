@@ -89,6 +89,7 @@ add_given() { [ -e "$1" ] || facts="${facts}absent - $1$IFS"; }
 mode=$1 slug=$2 image=$3 digest=$4
 shift 4
 call="" old_call="" configs="" config="" versioned="" search=${PATH-} has_program=""
+container="" old_container="" debug_log=""
 facts="" # lines of the record that are not about the content of a file
 inputs="" copies="" stale=$IFS sides="" parents="" arch="" runner="" cache="" download="" lock=""
 owned="" chown="" mounted="" made="" workspace=.. log="" scratch="" temp="" staged="" plain="" build_dir=""
@@ -101,7 +102,8 @@ while [ "$1" != -- ]; do
   --config) config=$2 ;;                   # FILE: the config of this cell
   --path) expand "$2"; search=$expanded ;; # WORD: the PATH that PROGRAM sets
   --program) add_program "$2" ;;
-  --container) facts="${facts}container - $2$IFS" ;;
+  --container) container=$2 facts="${facts}container - $2$IFS" ;;
+  --old-container) old_container=$2 ;;     # NAME: the same container in old records
   --variable) add_variable "$2" ;;
   --given) add_given "$2" ;;
   --input) add_input "$2" "$3" "$4"; shift 2 ;;
@@ -123,6 +125,7 @@ while [ "$1" != -- ]; do
   --chown) chown=$2 ;;                     # TEXT: the command that does so
   --workspace) workspace=$2 ;;             # PATH: of the workspace, from the images
   --log) log=$2 ;;                         # FILE: gets the output; messages go to descriptor 3
+  --debug-log) debug_log=$2 ;;             # FILE: the last two arguments make PROGRAM write it
   --scratch) scratch=$2 ;;                 # DIR: for a dry run, which writes nowhere else
   --stale) stale=$stale$2$IFS ;;           # PATH: a copy that tailor render would change
   *) echo "$slug: unknown option $1" >&2; exit 2 ;;
@@ -132,6 +135,7 @@ done
 program=$2
 shift 2
 call_text="$program $*"
+[ -z "$debug_log" ] || call_text=${call_text% --* "$debug_log"}
 
 case $image in */*) images=${image%/*} ;; *) images=. ;; esac
 previous=$images/.previous-${image##*/} # the last good image, until a build succeeds

@@ -70,7 +70,7 @@ missing_side() (
 summary() {
   {
     export LC_ALL=C TZ=UTC0
-    printf "%s\n" "$digest $call" "$inputs$facts"
+    printf "%s\n" "$digest $call" "$inputs$facts$old_container"
     files=$record$IFS$last_record$IFS$unfinished
     each_input add_to_summary
     add_to_summary image - "$image"

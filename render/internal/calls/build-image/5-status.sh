@@ -25,7 +25,8 @@ has_name() { printf "%s\n" "$1" | cut -d " " -f 3- | grep -qxF -e "$2"; }
 # reason to build, so a machine without it can still find that the images are current.
 changed_input() {
   now=$(describe_inputs)
-  recorded=$(sed -e 1,2d -e "/^image /d" -e "/^sides /d" "$record")
+  renamed="s|^container - $old_container\$|container - $container|"
+  recorded=$(sed -e 1,2d -e "/^image /d" -e "/^sides /d" -e "$renamed" "$record")
   [ -n "$has_program" ] || recorded=$(printf "%s\n" "$recorded" | sed "/^program /d")
   case $IFS$recorded in *"${IFS}edited "*) now=$now$IFS$(describe_edits) ;; esac
   line=$(first_difference "$now" "$recorded")

@@ -168,6 +168,7 @@ check_mounts "$slug" $mounted || exit
 [ -z "$plain" ] || check_zstd || exit
 [ -z "$made" ] || mkdir -p $made || exit
 [ -z "$log" ] || { : >"$log"; echo "building $slug"; }
+[ -z "$debug_log" ] || (umask 077 && rm -f "$debug_log" && : >"$debug_log") || exit # else root would own it
 say "building $slug: $reason" "building $reason"
 set_killed_build_aside
 set_image_aside || exit
