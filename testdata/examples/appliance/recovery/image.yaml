@@ -24,7 +24,7 @@ config:
     hostname: gateway-recovery
     selinux:
       mode: disabled
-    packages:
+    packages: # these fit into the core image; a base as small as minimal-os would need `storage`
       install:
         - device-mapper
         - e2fsprogs
