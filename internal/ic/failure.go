@@ -46,32 +46,43 @@ func ParseFailure(output, debugLog string) *Failure {
 // Cause returns the end of the error on one line. If Image Customizer has left out why a program failed, the last line
 // of that program is added. A list of packages has only those that are at fault.
 func (f *Failure) Cause() string {
-	const mostLines = 3
-	lines := slices.DeleteFunc(slices.Clone(f.Chain[:len(f.Chain)-1]), func(line string) bool {
-		return line == "failed to customize OS:"
-	})
-	lines = append(lines, f.Detail())
-	if last := f.Chain[len(f.Chain)-1]; strings.HasSuffix(last, ":") {
-		lines = slices.Insert(lines, len(lines)-1, last)
-	}
-	cause := strings.Join(strings.Fields(lines[max(0, len(lines)-mostLines):].Cause()), " ")
 	names := ""
 	if _, packages := f.faultyPackages(); packages != nil {
 		names = " (" + strings.Join(packages, ", ") + ")"
 	}
-	cause = regexp.MustCompile(` packages \(\[.*?\]\)`).ReplaceAllLiteralString(cause, " packages"+names)
-	return strings.TrimSuffix(cause, ":")
+	packageList := regexp.MustCompile(` packages \(\[.*\]\)`)
+	var lines Refusal
+	for i, line := range f.Chain {
+		if i == 0 || line != "failed to customize OS:" && !isShellTrace(line) {
+			lines = append(lines, strings.TrimSpace(packageList.ReplaceAllLiteralString(line, " packages"+names)))
+		}
+	}
+	if strings.HasSuffix(lines[len(lines)-1], ":") {
+		lines = append(lines, f.LastWords(1)...)
+	}
+	const mostLines, mostBytes = 3, 200
+	for len(lines) > mostLines || len(lines) > 1 && len(lines.Cause()) > mostBytes {
+		lines = lines[1:]
+	}
+	return strings.TrimSuffix(lines.Cause(), ":")
 }
 
-// Detail returns the innermost line of the error, or else the last line of the program. It may be "".
-func (f *Failure) Detail() string {
-	switch last := f.Chain[len(f.Chain)-1]; {
-	case !strings.HasSuffix(last, ":"):
-		return last
-	case f.Output != nil:
-		return f.Output[len(f.Output)-1]
+// LastWords returns the last n lines that the program is known to have printed, without those of `set -x`. For a program
+// that was killed, it returns the signal instead.
+func (f *Failure) LastWords(n int) []string {
+	if strings.HasPrefix(f.Exit, "signal") {
+		return []string{f.Exit}
 	}
-	return ""
+	lines := slices.Clone(f.Output)
+	if last := f.Chain[len(f.Chain)-1]; lines == nil && !strings.HasSuffix(last, ":") {
+		lines = []string{last}
+	}
+	lines = slices.DeleteFunc(lines, isShellTrace)
+	return lines[max(0, len(lines)-n):]
+}
+
+func isShellTrace(line string) bool {
+	return strings.HasPrefix(line, "+ ") || strings.HasPrefix(line, "++")
 }
 
 // Script returns the name by which the error refers to a script that has failed, or "".
@@ -106,22 +117,21 @@ func (f *Failure) FullDisk() *FullDisk {
 			return &FullDisk{InImage: true, Path: cmp.Or(path, "/"), Message: line}
 		}
 	}
+	fullMount := lastGroup(`^Low free disk space 0% .* on \((/.*)\)$`, f.Warnings)
 	// The image is a sparse file, so writes into it fail too if the disk below it is full.
-	if lastGroup(`^Low free disk space .* on \((host):`, f.Warnings) != "" {
+	if fullMount == "" && lastGroup(`^Low free disk space .* on \((host):`, f.Warnings) != "" {
 		if line := lastGroup(`(.*(?:`+NoSpaceMessage+`|[Ii]nput/output error).*)`, lines); line != "" {
 			return &FullDisk{Message: line}
 		}
 	}
 	line := lastGroup(`(.*`+NoSpaceMessage+`.*)`, lines)
-	if line == "" {
+	inMemory := regexp.MustCompile(`[ '"]/(tmp|run)/`) // a script gets a tmpfs for these
+	if line == "" || f.Script() != "" && fullMount == "" && inMemory.MatchString(line) {
 		return nil
 	}
 	const stepsInImage = `^(script execution failed|failed to (\w+ (installed )?packages|refresh repo metadata|` +
 		`copy (partition files|(file|directory) \(\w+=)|rebuild initramfs))`
-	path := cmp.Or(
-		lastGroup(`imageroot(/[^\s':]*)`, []string{line}),
-		lastGroup(`^Low free disk space 0% .* on \((/.*)\)$`, f.Warnings),
-	)
+	path := cmp.Or(lastGroup(`imageroot(/[^\s':]*)`, []string{line}), fullMount)
 	return &FullDisk{InImage: path != "" || lastGroup(stepsInImage, f.Chain) != "", Path: path, Message: line}
 }
 

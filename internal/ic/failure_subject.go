@@ -63,7 +63,7 @@ var packageComplaints = []string{
 }
 
 // faultyPackages returns the key under `os.packages` whose packages have failed, or "". Image Customizer lists all of
-// them, so the result has those of which the package manager complains, or the only one.
+// them, so the result has those of which the package manager complains, or the only one, unless the network failed.
 func (f *Failure) faultyPackages() (key string, faulty []string) {
 	key = lastGroup(`^failed to (install|update|remove) packages \(\[`, f.Chain)
 	listed := strings.Fields(lastGroup(`^failed to \w+ packages \(\[(.*)\]\):$`, f.Chain))
@@ -78,8 +78,10 @@ func (f *Failure) faultyPackages() (key string, faulty []string) {
 			}
 		}
 	}
+	const networkError = `(?i)(resolve host|connect to|timeout was|timed out|curl error|to (download|fetch))`
+	isOnly := len(listed) == 1 && lastGroup(networkError, f.Chain) == ""
 	for _, name := range listed {
-		if (isNamed[name] || len(listed) == 1) && !slices.Contains(faulty, name) {
+		if (isNamed[name] || isOnly) && !slices.Contains(faulty, name) {
 			faulty = append(faulty, name)
 		}
 	}

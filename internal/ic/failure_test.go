@@ -49,6 +49,23 @@ func TestFailureFormats(t *testing.T) {
 	}
 }
 
+func TestFailureCause(t *testing.T) {
+	t.Parallel()
+	long := strings.Repeat("x", 200)
+	for chain, want := range map[string]string{
+		"failed to make PXE files\nno tar":   "failed to make PXE files no tar",
+		"it broke:\n+ exit 1\nexit status 1": "it broke: no license",
+		"it broke:\nsignal: killed":          "it broke: signal: killed",
+		long + ":\nno such host":             "no such host",
+
+		"failed to install packages ([jq]):\nCould not resolve host": "failed to install packages: Could not resolve host",
+	} {
+		if got := failure(chain, "no license", "+ exit 1").Cause(); got != want {
+			t.Errorf("%q gives %q, want %q", chain, got, want)
+		}
+	}
+}
+
 func TestFailureOutput(t *testing.T) {
 	t.Parallel()
 	const chain = "script execution failed (script='a.sh'):\nexit status 3"
@@ -115,6 +132,7 @@ func TestFullDisk(t *testing.T) {
 		{script + "dd: No space left on device", "Low free disk space 0% (0 B) on (host:/b)", "machine"},
 		{script + "dd: Input/output error", "Low free disk space 0% (0 B) on (host:/b)", "machine"},
 		{"failed to convert:\nqemu-img: No space left on device", "", "machine"},
+		{script + "cp: error writing '/tmp/a': No space left on device", "", "none"},
 		{script + "no license", "Low free disk space 0% (0 B) on (/)", "none"},
 	} {
 		got := "none"
@@ -126,6 +144,11 @@ func TestFullDisk(t *testing.T) {
 		if got != c.want {
 			t.Errorf("%q after %q gives %q, want %q", c.chain, c.printed, got, c.want)
 		}
+	}
+	both := failure(script+"No space left on device", "Low free disk space 0% (0 B) on (/)",
+		"Low free disk space 3% (400 MiB) on (host:/b)")
+	if !both.FullDisk().InImage {
+		t.Error("a machine that is only short of space hides the full partition")
 	}
 }
 

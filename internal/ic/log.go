@@ -77,8 +77,9 @@ func finalError(entries []logEntry) (chain Refusal, exit string) {
 		if i := slices.IndexFunc(lines, regexp.MustCompile(`^(exit status \d+|signal: .*)$`).MatchString); i > 0 {
 			return withoutBlankLines(lines[:i]), lines[i]
 		}
+		wrapsNext := regexp.MustCompile(`:$|^failed to [^:]*$`).MatchString // the code for ISO and PXE omits the colon
 		end := 1
-		for end < len(lines) && (strings.HasSuffix(lines[end-1], ":") || strings.HasPrefix(lines[end], " ")) {
+		for end < len(lines) && (wrapsNext(lines[end-1]) || strings.HasPrefix(lines[end], " ")) {
 			end++
 		}
 		return withoutBlankLines(lines[:end]), ""

@@ -64,6 +64,9 @@ func (b *builder) reportFailures() {
 		}
 		groups[key] = append(groups[key], i)
 	}
+	if !b.KeepGoing && b.countInState(Outdated) > 0 {
+		b.report.Where = nil // a condition would describe the cells that were started, not those that have the fault
+	}
 	for _, key := range keys {
 		b.reportGroup(groups[key])
 	}

@@ -16,15 +16,18 @@ import (
 // explainICFailure returns the failure of the call with index i. debugLog is the path of that log, or "".
 func (b *builder) explainICFailure(i int, f *ic.Failure, debugLog string) *failure {
 	c := b.list.Calls[i]
+	config := calls.ConfigOf(c)
 	d := diag.Diagnostic{Code: codeFailed, Message: subprocess.WithoutColors(f.Cause())}
-	d.Labels = b.Locate(calls.ConfigOf(c), f)
+	d.Labels = b.Locate(config, f)
 	cause := d.Message
 	switch full := f.FullDisk(); {
 	case full != nil && full.InImage:
 		cause = "a partition of the image is full"
 		d.Message = cause + ": " + full.Message
-		d.Help = "make the partition larger in `storage`; without that key, the image has the partitions of its base; " +
-			"see `tailor help disk-layouts`"
+		d.Help = "make the partition larger in `storage`"
+		if ic.FieldDisks.In(config.Config) == nil {
+			d.Help = "the image inherits its partitions; to make them larger with `storage`, see `tailor help disk-layouts`"
+		}
 	case full != nil:
 		cause = "a disk of this machine is full"
 		d.Message = cause + ": " + full.Message
@@ -36,10 +39,13 @@ func (b *builder) explainICFailure(i int, f *ic.Failure, debugLog string) *failu
 	default:
 		d.Help = setupHelp(strings.Join(f.Chain, "\n"))
 		if f.Script() != "" && len(d.Labels) > 0 { // its index differs between cells, and so may its words
-			cause = f.Exit + " " + withoutWordsOf(c.Slug, f.Detail())
+			last := f.LastWords(2) // the very last line is often only "giving up"
+			slices.Sort(last)      // the two streams of a program reach the log in any order
+			cause = f.Exit + " " + withoutWordsOf(c.Slug, strings.Join(last, "\n"))
 		}
 	}
-	if len(d.Labels) == 0 && d.Help == "" && calls.ConfigOf(c).Config != nil {
+	// If no program has failed, a value may be wrong only together with that of another file.
+	if (len(d.Labels) == 0 || f.Exit == "") && d.Help == "" && !config.Cell.Image.Converts() {
 		d.Help = "`tailor explain " + c.Slug + " --blame` prints the config with the source of every line"
 	}
 	d.Message = subprocess.Shorten(d.Message)
@@ -63,8 +69,10 @@ func (b *builder) notesOn(i int, f *ic.Failure, debugLog string, hasLine bool) (
 		notes = append(notes, program+" ended with "+f.Exit+", and the log has no output of it")
 	case f.Script() != "" && f.Exit != "" && hasLine:
 		notes = append(notes, program+" ended with "+f.Exit)
-	case f.Warnings != nil:
-		notes = append(notes, "Image Customizer warned:\n"+lastLines(f.Warnings))
+	}
+	isShown := func(line string) bool { return slices.Contains(f.Output, line) }
+	if warnings := slices.DeleteFunc(slices.Clone(f.Warnings), isShown); len(warnings) > 0 {
+		notes = append(notes, "Image Customizer warned:\n"+lastLines(warnings))
 	}
 	if f.Exit != "" && f.Program == "" && calls.IsWrapped(b.list) && !calls.HasLogFlag(b.list, b.list.Calls[i]) {
 		notes = append(notes, "to see the output of scripts and package managers, pass `"+ic.FlagLogFile+" FILE` after `--`")

@@ -41,7 +41,7 @@ func Mentions(config *bundle.Config, output string) (found []Mention) {
 // Failure returns the lines that have made the build of config fail. It returns none unless they are certain. w may be
 // closed.
 func Failure(w *render.Workspace, config *bundle.Config, f *ic.Failure) (labels []diag.Label) {
-	if config.Config == nil { // a conversion
+	if config.Cell.Image.Converts() {
 		return nil
 	}
 	s := readSources(w, config)
@@ -55,6 +55,12 @@ func Failure(w *render.Workspace, config *bundle.Config, f *ic.Failure) (labels 
 		labels = append(labels, s.values(subject)...)
 	case f.Exit == "": // otherwise the error quotes a program that has never seen the config
 		labels = append(labels, s.refusedValue(f.Chain)...)
+	}
+	for i := 1; i < len(labels); i++ {
+		labels[i].Text = "this fails too"
+		if f.FullDisk() != nil {
+			labels[i].Text = "this needs the space"
+		}
 	}
 	return slices.DeleteFunc(labels, func(l diag.Label) bool { return l.Span.IsZero() })
 }
