@@ -146,7 +146,8 @@ func lastWarnings(entries []logEntry) (warnings []string) {
 	for _, e := range entries {
 		if e.level == levelInfo {
 			warnings = nil
-		} else if e.level == levelWarning {
+		}
+		if e.level == levelWarning {
 			warnings = append(warnings, e.text)
 		}
 	}

@@ -114,7 +114,7 @@ func (r Refusal) candidates(config *yamltree.Node) (quoted, inItem []*yamltree.N
 	for _, line := range slices.Backward(r) {
 		for _, m := range syntax.quoted.FindAllStringSubmatch(line, -1) {
 			for _, n := range values {
-				if n.Value == m[1]+m[2]+m[3] && (quoted == nil || score[n] == score[quoted[0]]) {
+				if n.Value == m[1]+m[2]+m[3] && (len(quoted) == 0 || score[n] == score[quoted[0]]) {
 					quoted = append(quoted, n)
 				}
 			}

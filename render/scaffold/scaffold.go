@@ -68,8 +68,8 @@ func Workspace(template, name string) (files, schemas []File, next [][]string) {
 	case "simple":
 		files = []File{file("image.yaml", "image.yaml", name)}
 		kinds = []string{"image", "fragment"}
-		files[0].words = append(files[0].words, "\nchecks:\n", "\nchecks:\n"+allKeys)
-		files[0].words = append(files[0].words, "    $include: "+diskPath+"\n", inlineDisk())
+		files[0].words = append(files[0].words, "\nchecks:\n", "\nchecks:\n"+allKeys,
+			"    $include: "+diskPath+"\n", inlineDisk())
 	case "base":
 		files = append(files, file("image.yaml", path.Join(name, "image.yaml"), name), disk)
 	case "advanced":

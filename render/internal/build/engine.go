@@ -32,7 +32,7 @@ func (b *builder) announceEngine() {
 		return
 	}
 	b.Inform("using `" + b.Program.Value + "` with the container " + strings.Join(images, ", "))
-	if calls.SudoHidesProxy(b.list) {
+	if slices.ContainsFunc(calls.HiddenBySudo(b.list), func(name string) bool { return os.Getenv(name) != "" }) {
 		b.Inform("note: to pass your proxy variables through sudo, write `--ic 'sudo -E " + calls.Engine(b.list) + "'`")
 	}
 }

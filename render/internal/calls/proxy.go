@@ -1,10 +1,6 @@
 package calls
 
-import (
-	"os"
-	"regexp"
-	"slices"
-)
+import "regexp"
 
 // This file passes the proxy of the user to the container.
 
@@ -34,8 +30,10 @@ func resetsEnvironment(command string) bool {
 	return startsWithSudo(command) && !regexp.MustCompile(`\s(-\w*E|--preserve-env)`).MatchString(command)
 }
 
-// SudoHidesProxy reports whether the user has set a proxy variable that sudo may keep from the program of l.
-func SudoHidesProxy(l *List) bool {
-	isSet := func(name string) bool { return os.Getenv(name) != "" }
-	return slices.ContainsFunc(proxyVariables, isSet) && resetsEnvironment(l.options.Program)
+// HiddenBySudo returns the names of the proxy variables that sudo may keep from the program of l.
+func HiddenBySudo(l *List) []string {
+	if resetsEnvironment(l.options.Program) {
+		return proxyVariables
+	}
+	return nil
 }
