@@ -123,7 +123,7 @@ func job(t *testing.T, script, icPath string, workspaces ...string) string {
 func boot(t *testing.T, guest, job string) string {
 	t.Helper()
 	dir := t.TempDir()
-	run(t, "mkfs.ext4", "-q", "-d", job, dir+"/disk", "2G")
+	run(t, "mkfs.ext4", "-q", "-d", job, dir+"/disk", "4G")
 	run(t, "qemu-system-x86_64", "-nodefaults", "-nic", "none", "-display", "none", "-serial", "stdio", "-no-reboot",
 		"-accel", "tcg", "-smp", "2", "-m", "2G", "-kernel", guest+"/kernel", "-initrd", guest+"/initrd",
 		"-append", "console=ttyS0 quiet panic=-1 no_timer_check mitigations=off root=/dev/vda rw",

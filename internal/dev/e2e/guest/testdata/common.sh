@@ -1,8 +1,32 @@
-# What both jobs need. A job leaves the files of the images in seen/, and seen/done if no command failed.
+# What the jobs need. A job leaves the files of the images in seen/, and seen/done if no command failed.
 set -Eeuo pipefail
 trap 'echo "$BASH_SOURCE:$LINENO: failed: $BASH_COMMAND"' ERR
 PATH=$PATH:/usr/sbin
 seen=$PWD/seen
+official=ghcr.io/microsoft/imagecustomizer:1.6.0
+
+step() { echo "== $1 (${SECONDS}s)"; }
+
+# refused TEXT COMMAND... runs a command that must fail with a message.
+refused() {
+	"${@:2}" 2>/tmp/said && false
+	cat /tmp/said
+	grep -qF "$1" /tmp/said
+}
+
+# import ENGINE... gives the container to an engine.
+import() {
+	"$@" import --change 'ENTRYPOINT ["/entrypoint.sh"]' --change 'ENV PATH=/usr/local/bin:/usr/sbin:/usr/bin' \
+		/container.tar $official
+}
+
+# Puts Image Customizer into the container.
+complete_container() { sudo tar -C container --owner=0 --group=0 -rf /container.tar ./usr/bin/imagecustomizer; }
+
+start_docker() {
+	sudo dockerd --iptables=false --bridge=none &>/tmp/dockerd.log &
+	until docker info &>/dev/null; do kill -0 $! && sleep 1; done
+}
 
 # stand_in FILE makes a disk with one partition, at 1 MiB, that Image Customizer takes for Ubuntu. It cannot boot.
 stand_in() (

@@ -1,23 +1,7 @@
 # What a user who has only Docker or Podman does in the guest. The container stands in for the official one.
 . ./common.sh
 exec > >(cat) 2>&1 # without a terminal, tailor prints no status line
-official=mcr.microsoft.com/azurelinux/imagecustomizer:1.6.0
 image=../artifacts/hub_amd64_raw.raw
-
-step() { echo "== $1 (${SECONDS}s)"; }
-
-# refused TEXT COMMAND... runs a command that must fail with a message.
-refused() {
-	"${@:2}" 2>/tmp/said && false
-	cat /tmp/said
-	grep -qF "$1" /tmp/said
-}
-
-# import ENGINE... gives the container to an engine.
-import() {
-	"$@" import --change 'ENTRYPOINT ["/entrypoint.sh"]' --change 'ENV PATH=/usr/local/bin:/usr/sbin:/usr/bin' \
-		/container.tar $official
-}
 
 # cancel ARGUMENT... sends SIGTERM to a build once its script runs, and fails unless that ends it within a minute.
 cancel() {
@@ -36,7 +20,7 @@ cancel() {
 
 ((EUID != 0))
 command -v imagecustomizer && false
-sudo tar -C container --owner=0 --group=0 -rf /container.tar ./usr/bin/imagecustomizer
+complete_container
 stand_in "$PWD/contained/base.raw"
 cp contained/base.raw /tmp/elsewhere.raw
 ln -s /tmp/elsewhere.raw contained/ws/copy/linked.raw
@@ -44,17 +28,18 @@ cd contained/ws/hub
 
 step 'no engine'
 refused 'the Docker engine is not running' tailor build
-sudo dockerd --iptables=false --bridge=none &>/tmp/dockerd.log &
-until docker info &>/dev/null; do kill -0 $! && sleep 1; done
+start_docker
 sudo chmod 600 /var/run/docker.sock
 refused 'you may not use `docker`' tailor build
 sudo chmod 660 /var/run/docker.sock
 import docker
 
 step docker
-tailor build --checksums ../artifacts/SHA256SUMS
+https_proxy=proxy.invalid tailor build --checksums ../artifacts/SHA256SUMS
 unpack $image "$seen/docker/hub"
 [[ -z $(find .. ! -user "$EUID") ]]
+grep -q 'asleep1 via proxy.invalid' ../artifacts/.logs/hub_amd64_raw.debug.log
+[[ $(stat -c %a ../artifacts/.logs/hub_amd64_raw.debug.log) == 600 ]]
 (cd ../artifacts && sha256sum --check SHA256SUMS)
 [[ $(tailor build 2>&1 | tail -n 1) == '2 images: 2 current' ]]
 
