@@ -32,10 +32,7 @@ func (b *builder) explainICFailure(i int, f *ic.Failure, debugLog string) *failu
 		cause = "a disk of this machine is full"
 		d.Message = cause + ": " + full.Message
 		d.Labels = nil
-		d.Help = b.freeSpaceHelp()
-		if calls.Engine(b.list) != "" { // the error does not always say which of the two disks it is
-			d.Help += "; the disk of `" + b.Images + "` needs room too"
-		}
+		d.Help = b.fullMachineHelp(c)
 	default:
 		d.Help = setupHelp(strings.Join(f.Chain, "\n"))
 		if f.Script() != "" && len(d.Labels) > 0 { // its index differs between cells, and so may its words
@@ -51,6 +48,17 @@ func (b *builder) explainICFailure(i int, f *ic.Failure, debugLog string) *failu
 	d.Message = subprocess.Shorten(d.Message)
 	d.Notes = b.notesOn(i, f, debugLog, len(d.Labels) > 0)
 	return &failure{d, cause}
+}
+
+// fullMachineHelp names the disks that c writes to, because an error does not always say which of them is full.
+func (b *builder) fullMachineHelp(c calls.Call) string {
+	if dir := calls.UserFlag(c, ic.FlagBuildDir); dir != "" {
+		return "free some space on the disks of `" + dir + "` and `" + b.Images + "`"
+	}
+	if calls.Engine(b.list) != "" {
+		return b.freeSpaceHelp() + "; the disk of `" + b.Images + "` needs room too"
+	}
+	return freeSpace
 }
 
 // notesOn returns what the logs say about f, and where they are. The whole error is only needed without a source line.

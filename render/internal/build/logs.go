@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"tailor/internal/ic"
 	"tailor/internal/layout"
 	"tailor/internal/subprocess"
 	"tailor/render/internal/calls"
@@ -46,7 +47,7 @@ func (b *builder) debugLogTarget(i int) string {
 // the other one. It returns the path of the debug log, which may be a file that the user has named, or "".
 func (b *builder) finishLogs(i int) (debugLog string) {
 	saveWithoutColors(b.logOf(i), b.logOf(i))
-	if own := calls.OwnLogFile(b.list.Calls[i]); own != "" {
+	if own := calls.UserFlag(b.list.Calls[i], ic.FlagLogFile); own != "" {
 		return ifNotEmpty(own)
 	}
 	written := b.debugLogTarget(i)

@@ -71,9 +71,7 @@ func (c *callBuilder) completeCall(config *bundle.Config) {
 	call.Output = c.imagePath(c.ownOutput())
 	call.isDir = ic.Extension(c.Output.Format) == ""
 	call.config = config
-	if f := c.findExtraFlag(ic.FlagLogFile); f != nil {
-		call.logFile = f.value
-	}
+	call.userFlags = c.extraFlags
 	c.checkPacksItself()
 	if c.op.Accepts(ic.FlagConfig) {
 		call.configPath = argPath(c.options.Configs, config.Path)

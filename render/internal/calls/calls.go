@@ -57,7 +57,7 @@ type Call struct {
 
 	config        *bundle.Config // what the digest was computed from
 	configPath    string         // the rendered config, or "" for a conversion
-	logFile       string         // the value of the user's `--log-file`, or ""
+	userFlags     []extraFlag    // those after `--`, and those of the cell
 	clone         string         // see [CloneOf]
 	orderOnly     []string       // those of Parents that it only waits for
 	pullsHostArch bool           // a registry picks the base image by the architecture of the machine that pulls

@@ -170,8 +170,15 @@ func (p *Planner) checkReservedFlags() []diag.Diagnostic {
 	return out
 }
 
-// OwnLogFile returns the file that the user's flags name with `--log-file`, or "".
-func OwnLogFile(c Call) string { return c.logFile }
+// UserFlag returns the value that the user has given to a flag of c, or "".
+func UserFlag(c Call, name string) (value string) {
+	for _, f := range c.userFlags {
+		if f.name == name {
+			value = f.value
+		}
+	}
+	return value
+}
 
 // HasLogFlag reports whether the user passes `--log-file` to c, among its flags or in the command.
 func HasLogFlag(l *List, c Call) bool {
