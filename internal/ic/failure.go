@@ -67,8 +67,8 @@ func (f *Failure) Cause() string {
 	return strings.TrimSuffix(lines.Cause(), ":")
 }
 
-// LastWords returns the last n lines that the program is known to have printed, without those of `set -x`. For a program
-// that was killed, it returns the signal instead.
+// LastWords returns the last n lines that the program is known to have printed, without those of `set -x`. For a
+// program that was killed, it returns the signal instead.
 func (f *Failure) LastWords(n int) []string {
 	if strings.HasPrefix(f.Exit, "signal") {
 		return []string{f.Exit}

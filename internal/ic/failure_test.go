@@ -122,7 +122,7 @@ func TestFullDisk(t *testing.T) {
 	t.Parallel()
 	const packages, script = "failed to install packages ([a b]):\n", "script execution failed (script='a'):\n"
 	for _, c := range []struct{ chain, printed, want string }{
-		{packages + "Error(1036) : Insufficient disk space at cache directory /var/cache/tdnf (unless", "", "/var/cache/tdnf"},
+		{packages + "Error(1036) : Insufficient disk space at cache directory /var/cache/tdnf (x)", "", "/var/cache/tdnf"},
 		{packages, "installing package a-1-1.noarch needs 29MB more space on the /usr filesystem", "/usr"},
 		{packages, "installing package a-1-1.noarch needs 29MB on the /_imageroot filesystem", "/"},
 		{packages + "E: You don't have enough free space in /var/cache/.", "", "/var/cache/."},

@@ -14,7 +14,8 @@ import (
 
 var wantsBoot = flag.Bool("boot", false, "run TestFirstImage, which needs `.ci/guest DIR base`, OVMF and ssh")
 
-// TestFirstImage has testdata/first.sh build the default template and a child of it, and boots both as the tutorial does.
+// TestFirstImage has testdata/first.sh build the default template and a child of it, and boots both as the tutorial
+// does.
 func TestFirstImage(t *testing.T) {
 	if !*wantsBoot {
 		t.Skip("it takes long: bash .ci/run boot")
