@@ -116,5 +116,6 @@ func TestSummaryFiles(t *testing.T) {
 		files("{[] [h/image.yaml] []}")(engine.Absorb(ctx, o, engine.AbsorbOptions{DryRun: dry}))
 	}
 	o.Workspace = word(t.TempDir())
-	files("{[.gitignore " + schemas + " n/image.yaml tailor.yaml] [] []}")(engine.Init(ctx, o, word("n"), ""))
+	created := ".gitignore " + schemas + " n/image.yaml n/layouts/disk.yaml tailor.yaml"
+	files("{[" + created + "] [] []}")(engine.Init(ctx, o, word("n"), ""))
 }
