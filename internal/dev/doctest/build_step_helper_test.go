@@ -81,7 +81,7 @@ shift
 while [ $# -gt 0 ]; do
 	case $1 in
 	--rpm-source) [ -e "$2" ] || exit 1 ;;
-	--cosi-compression-level | --image-cache-dir) ;;
+	--cosi-compression-level | --image-cache-dir | --log-file) ;;
 	--build-dir) build=$2 ;;
 	--config-file) config=$2 ;;
 	--image-file) base=$2 ;;
@@ -102,7 +102,7 @@ echo "$slug" >>"$BUILD_STATE/log"
 	"sudo": `exec "$@"`,
 	"docker": `
 case $* in info | *"--entrypoint chown"*) exit ;; esac
-while [ "${1#mcr.microsoft.com/}" = "$1" ]; do shift; done
+while [ "${1#ghcr.io/}" = "$1" ]; do shift; done
 shift
 exec imagecustomizer "$@"
 `,
