@@ -71,9 +71,9 @@ func IdentityKey(item *yamltree.Node) string {
 	return DataKey(item)
 }
 
-// mayBeSameItem reports whether a and b may be two versions of one item: both are maps, and they do not have different
+// MayBeSame reports whether a and b may be two versions of one item: both are maps, and they do not have different
 // values for a decisive key of [ic.IDKeys].
-func mayBeSameItem(a, b *yamltree.Node) bool {
+func MayBeSame(a, b *yamltree.Node) bool {
 	for _, key := range ic.IDKeys {
 		if x, y := a.Get(key.Name), b.Get(key.Name); key.Decisive && x != nil && y != nil && !yamltree.Equal(x, y) {
 			return false

@@ -87,7 +87,7 @@ func (p pairing) pairByPosition(old, now []*yamltree.Node) {
 		case m.Old < 0:
 			added = append(added, m.New)
 		case !m.Moved:
-			if len(removed) == 1 && len(added) == 1 && mayBeSameItem(old[removed[0]], now[added[0]]) {
+			if len(removed) == 1 && len(added) == 1 && MayBeSame(old[removed[0]], now[added[0]]) {
 				p.link(removed[0], added[0])
 			} else if len(removed) > 0 {
 				p.pairBySharedEntry(old, now, removed, added)
@@ -116,7 +116,7 @@ func (p pairing) pairBySharedEntry(old, now []*yamltree.Node, removed, added []i
 				at = at[1:]
 			}
 			unpaired[entry] = at
-			if len(at) > 0 && mayBeSameItem(old[i], now[at[0]]) && (rarest == nil || len(at) < len(rarest)) {
+			if len(at) > 0 && MayBeSame(old[i], now[at[0]]) && (rarest == nil || len(at) < len(rarest)) {
 				rarest = at
 			}
 		}

@@ -8,6 +8,7 @@ import (
 	"tailor/internal/items"
 	"tailor/internal/yamledit"
 	"tailor/internal/yamltree"
+	"tailor/render/internal/edit/spell"
 )
 
 // change is one difference between the config of a cell and the wanted one: a key or an item is added, is removed, or
@@ -86,7 +87,7 @@ func identical(a, b *yamltree.Node) bool {
 // diffLists compares the paired items that keep their order. All others, including moved ones, become additions and
 // removals.
 func (k *comparison) diffLists(p position, old, now []*yamltree.Node) {
-	matches := items.PairInPlace(old, now)
+	matches := spell.PairItems(old, now)
 	moved := map[*yamltree.Node]bool{}
 	for _, m := range matches {
 		if m.Moved {

@@ -14,10 +14,10 @@ import (
 	"tailor/render/internal/edit/spell"
 )
 
-// sourceValue returns the goal value of ch as a source must write it: escaped, or for a moved item with its original
-// `${NAME}`s.
+// sourceValue returns the goal value of ch as a source must write it: escaped, and with the `${NAME}`s that it had
+// in another place.
 func (ch *change) sourceValue() *yamltree.Node {
-	return cmp.Or(ch.cell.moved[items.DataKey(ch.goal)], spell.Literal(ch.goal))
+	return cmp.Or(ch.cell.moved[items.DataKey(ch.goal)], ch.cell.withNames(ch.goal))
 }
 
 // assignment is a new value for a site.
@@ -31,6 +31,9 @@ type assignment struct {
 // assignments returns the ways to make s produce the goal value of ch, the least invasive first: change a param that s
 // uses, change the text around its names, or write the literal value.
 func (d *Draft) assignments(ch *change, s site) []assignment {
+	if ch.goal.Kind != yamltree.Scalar {
+		return []assignment{{site: s, value: ch.sourceValue()}}
+	}
 	var given *yamltree.Node
 	if ch.old.Via != nil {
 		given = ch.old.Via.Params
@@ -65,7 +68,7 @@ func (d *Draft) solveTemplate(v *mergedCell, partParams *yamltree.Node, goal ass
 			inner.site = d.origin(n)
 			inner.param = ""
 		}
-		if inner.node == nil || !starts || !ends || now.Kind != yamltree.Scalar || v.faults > 0 {
+		if inner.node == nil || !starts || !ends || v.faults > 0 {
 			continue
 		}
 		if len(pieces) > 1 || goal.node.Style != yamltree.Plain {
@@ -122,7 +125,6 @@ func splitTemplate(n *yamltree.Node, v *mergedCell, partParams *yamltree.Node) (
 func keepNames(old []piece, now *yamltree.Node) *yamltree.Node {
 	var text strings.Builder
 	done := 0
-	hasName := false
 	oldEnd := 0
 	for i, start := range locatePieces(old, now.Value) {
 		p := old[i]
@@ -136,13 +138,13 @@ func keepNames(old []piece, now *yamltree.Node) *yamltree.Node {
 		if (is[0] == "" || is[0] == was[0]) && (is[1] == "" || is[1] == was[1]) {
 			text.WriteString(template.Escape(now.Value[done:start]) + template.Ref(p.name))
 			done = end
-			hasName = true
 		}
 	}
-	if now.Kind != yamltree.Scalar || !hasName {
+	kept := restoreLines(old, text.String()+template.Escape(now.Value[done:]))
+	if now.Kind != yamltree.Scalar || template.Names(kept) == nil {
 		return nil
 	}
-	return yamltree.NewString(text.String()+template.Escape(now.Value[done:]), now.Style, now.Span)
+	return yamltree.NewString(kept, now.Style, now.Span)
 }
 
 // locatePieces returns the offset of each piece in text, or -1. It matches the last pieces against the end of text, and

@@ -6,6 +6,7 @@ import (
 
 	"tailor/directives"
 	"tailor/internal/ic"
+	"tailor/internal/items"
 	"tailor/internal/yamledit"
 	"tailor/internal/yamltree"
 	"tailor/render/internal/edit/axes"
@@ -31,7 +32,7 @@ func (d *Draft) overrides(ch *change, l *Layer) []edit {
 		}
 	}
 	if whole := ch.widenToUnnamedItem(); whole != nil {
-		item := spell.KeepingNames(ch.cell.merged.raw.At(whole.at), whole.old, whole.goal)
+		item := spell.KeepingNames(ch.cell.merged.raw.At(whole.at), whole.old, whole.goal, ch.cell.withNames)
 		for _, n := range whole.contributions(item) {
 			out = append(out, d.addToLayer(l, "config", whole.wrapInPath(parent(whole.at), n), item))
 		}
@@ -52,18 +53,20 @@ func (d *Draft) overrides(ch *change, l *Layer) []edit {
 	return out
 }
 
-// widenToUnnamedItem returns a change of the whole list item around ch if no key identifies that item, and otherwise
-// nil. A `$merge` could find it only by index, and would hit another item once somebody inserts one. Disk layouts are
-// exempt: disks keep their indexes.
+// widenToUnnamedItem returns a change of the whole list item around ch if no key identifies that item both before and
+// after the edit, and otherwise nil. A `$merge` could find it only by index, and would hit another item once somebody
+// inserts one. Disk layouts are exempt: disks keep their indexes.
 func (ch *change) widenToUnnamedItem() *change {
 	view := ch.cell.merged
 	for i, step := range parent(ch.at) {
-		if step.Index >= 0 && ch.at[0].Key != ic.LayoutKey && spell.IDOf(view.raw.At(ch.at[:i]).Items, step.Index) == nil {
-			at := ch.at[:i+1]
-			wanted := ch.wanted[:i+1]
-			return &change{
-				position: position{at, wanted, ch.name}, cell: ch.cell, old: view.config.At(at), goal: ch.cell.Want.At(wanted),
-			}
+		if step.Index < 0 {
+			continue
+		}
+		at := position{ch.at[:i+1], ch.wanted[:i+1], ch.name}
+		whole := &change{position: at, cell: ch.cell, old: view.config.At(at.at), goal: ch.cell.Want.At(at.wanted)}
+		isUnnamed := ch.at[0].Key != ic.LayoutKey && spell.IDOf(view.raw.At(ch.at[:i]).Items, step.Index) == nil
+		if isUnnamed || !items.MayBeSame(whole.old, whole.goal) {
+			return whole
 		}
 	}
 	return nil
@@ -74,7 +77,7 @@ func (ch *change) widenToUnnamedItem() *change {
 func (ch *change) valueForms() []*yamltree.Node {
 	if ch.old != nil && ch.goal != nil {
 		if n := keepNames(splitTemplate(ch.cell.merged.raw.At(ch.at), ch.cell.merged, nil), ch.goal); n != nil {
-			return []*yamltree.Node{n, ch.sourceValue()}
+			return []*yamltree.Node{n, spell.Literal(ch.goal)}
 		}
 	}
 	return []*yamltree.Node{ch.sourceValue()}
@@ -152,7 +155,7 @@ func (d *Draft) replacements(ch *change, l *Layer) []edit {
 		if want == nil || depth > 0 && last(at).Index >= 0 {
 			continue
 		}
-		value := spell.KeepingNames(ch.cell.merged.raw.At(at), ch.cell.merged.config.At(at), want)
+		value := spell.KeepingNames(ch.cell.merged.raw.At(at), ch.cell.merged.config.At(at), want, ch.cell.withNames)
 		ways := []*yamltree.Node{spell.Directive(directives.KeySet, value)}
 		if depth < len(ch.at) && want.Kind == yamltree.List {
 			ways[0] = spell.Directive(directives.KeyReplace, value)

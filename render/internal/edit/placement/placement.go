@@ -86,6 +86,9 @@ type Place struct {
 
 // Reach edits the sources until each cell that is not deferred has its goal config.
 func (d *Draft) Reach(ctx context.Context) error {
+	for _, c := range d.Cells {
+		c.findTemplates()
+	}
 	return d.applyChanges(ctx, func(*change) bool { return true })
 }
 

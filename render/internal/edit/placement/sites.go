@@ -67,7 +67,7 @@ func (s *siteSearch) visit(at site) {
 	}
 	s.found = append(s.found, at)
 	switch {
-	case directives.IsDirective(at.node):
+	case directives.IsDirective(at.node) && at.node.Get(directives.KeyParams) == nil: // a part has data beside that key
 	case at.depth == len(s.path):
 	case at.node.Kind == yamltree.List:
 		s.visitList(at)

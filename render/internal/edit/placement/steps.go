@@ -100,7 +100,7 @@ func (d *Draft) Current(c *Cell) (raw, config, params *yamltree.Node) {
 // GoalAsSource returns the goal config of c as a source must write it: unchanged values keep their `${NAME}`s, and the
 // others are escaped.
 func (d *Draft) GoalAsSource(c *Cell) *yamltree.Node {
-	return spell.KeepingNames(d.mergedOf(c).raw, c.merged.config, c.Want)
+	return spell.KeepingNames(d.mergedOf(c).raw, c.merged.config, c.Want, spell.Literal)
 }
 
 // Included returns the data of the file that a directive names, once a cell has read it.

@@ -90,21 +90,22 @@ func Literal(tree *yamltree.Node) *yamltree.Node {
 }
 
 // KeepingNames returns a wanted value as a source must write it, with the templates of what stays. raw is the current
-// value before its names are filled in.
-func KeepingNames(raw, current, want *yamltree.Node) *yamltree.Node {
+// value before its names are filled in. writeNew gives the form of the values that are new or changed.
+func KeepingNames(raw, current, want *yamltree.Node, writeNew func(*yamltree.Node) *yamltree.Node) *yamltree.Node {
 	switch {
 	case !raw.Has(yamltree.HasTemplate) || current.Kind != want.Kind:
-		return Literal(want)
+		return writeNew(want)
 	case yamltree.Equal(current, want):
 		return raw
 	}
-	out := Literal(want)
+	out := writeNew(want)
 	for _, name := range want.Keys() {
-		out = yamledit.With(out, yamledit.Keys(name), KeepingNames(raw.Get(name), current.Get(name), want.Get(name)))
+		value := KeepingNames(raw.Get(name), current.Get(name), want.Get(name), writeNew)
+		out = yamledit.With(out, yamledit.Keys(name), value)
 	}
-	for _, m := range items.Pair(current.Items, want.Items) {
+	for _, m := range PairItems(current.Items, want.Items) {
 		if m.Old >= 0 && m.New >= 0 && raw.Items[m.Old].Has(yamltree.HasTemplate) {
-			item := KeepingNames(raw.Items[m.Old], current.Items[m.Old], want.Items[m.New])
+			item := KeepingNames(raw.Items[m.Old], current.Items[m.Old], want.Items[m.New], writeNew)
 			out = yamledit.With(out, yamltree.Path{}.Item(m.New), item)
 		}
 	}
