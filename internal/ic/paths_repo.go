@@ -2,6 +2,7 @@ package ic
 
 import (
 	"path"
+	"slices"
 	"strings"
 )
 
@@ -19,11 +20,17 @@ func IsRepoData(name string) bool { return name == RepoData || name == "."+RepoD
 
 // RepoPaths returns the host files and directories that the text of a `.repo` file names. They are absolute, or
 // relative to the directory of that file.
-func RepoPaths(text string) []string {
+func RepoPaths(text string) []string { return localURLs(text, "baseurl", "gpgkey") }
+
+// RepoDirs returns those [RepoPaths] that are directories of packages.
+func RepoDirs(text string) []string { return localURLs(text, "baseurl") }
+
+// localURLs returns the paths of the local URLs that some keys of a `.repo` file have.
+func localURLs(text string, keys ...string) []string {
 	var out []string
 	for line := range strings.Lines(text) {
 		key, values, _ := strings.Cut(line, "=")
-		if key = strings.TrimSpace(key); key != "baseurl" && key != "gpgkey" {
+		if !slices.Contains(keys, strings.TrimSpace(key)) {
 			continue
 		}
 		for value := range strings.FieldsSeq(values) {

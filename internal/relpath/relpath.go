@@ -4,6 +4,7 @@ package relpath
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"syscall"
 )
 
@@ -62,4 +63,14 @@ func Owner(name string) (uid int, exists bool) {
 func IsDir(name string) bool {
 	info, err := os.Stat(name)
 	return err == nil && info.IsDir()
+}
+
+// Arg joins parts into a path, and prefixes it with `./` if it starts with a dash, so that no program reads it as a
+// flag.
+func Arg(parts ...string) string {
+	name := filepath.Join(parts...)
+	if strings.HasPrefix(name, "-") {
+		return "./" + name
+	}
+	return name
 }

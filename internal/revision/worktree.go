@@ -28,11 +28,15 @@ type repoFiles struct {
 	outer          *repoFiles             // the enclosing repository of a submodule, or nil
 	ignored        func() map[string]bool // true for ignored files and directories; false for their parents
 	index          func() map[string]indexEntry
-	ignoresExecBit func() bool // core.fileMode is off: the file system has no executable bits
+	unstaged       func() []string // the changed and the new files, as paths from dir
+	ignoresExecBit func() bool     // core.fileMode is off: the file system has no executable bits
 }
 
 // indexEntry is what git's index records about a file. hidden is the skip-worktree bit, which a sparse checkout sets.
-type indexEntry struct{ hidden, executable bool }
+type indexEntry struct {
+	hidden, executable bool
+	object             string // its mode and its hash
+}
 
 // NewWorkTree returns the working tree around a directory.
 func NewWorkTree(ctx context.Context, dir string) *WorkTree {
@@ -82,9 +86,15 @@ func newRepoFiles(ctx context.Context, g git, settings func() map[string]string)
 		files := map[string]indexEntry{}
 		for line := range list("-t", "--stage") { // TAG MODE OBJECT STAGE, a tab, and the name
 			about, name, _ := strings.Cut(line, "\t")
-			files[filepath.Join(c.dir, name)] = indexEntry{strings.HasPrefix(about, "S "), strings.Contains(about, " 100755 ")}
+			if fields := strings.Fields(about); len(fields) > 2 {
+				object := fields[1] + " " + fields[2]
+				files[filepath.Join(c.dir, name)] = indexEntry{fields[0] == "S", fields[1] == modeExecutable, object}
+			}
 		}
 		return files
+	})
+	c.unstaged = sync.OnceValue(func() []string {
+		return slices.Collect(list("--modified", "--others", "--exclude-standard"))
 	})
 	c.ignoresExecBit = func() bool { return isOff(settings()["core.filemode"]) }
 	return c

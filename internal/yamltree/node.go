@@ -284,6 +284,14 @@ func (n *Node) Walk(visit func(*Node)) {
 	}
 }
 
+// NonNull returns the value of key in the map n, or nil if it is missing or null.
+func NonNull(n *Node, key string) *Node {
+	if n = n.Get(key); n.IsNull() {
+		return nil
+	}
+	return n
+}
+
 // Label returns a diagnostic label with the span of n and its chain of includes.
 func (n *Node) Label(text string) diag.Label {
 	return diag.Label{Span: n.Span, Text: text, Via: n.Via.Sites()}

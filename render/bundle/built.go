@@ -3,9 +3,8 @@ package bundle
 import (
 	"io/fs"
 	"path"
-	"strings"
 
-	"tailor/internal/layout"
+	"tailor/internal/records"
 	"tailor/matrix"
 	"tailor/render"
 )
@@ -21,9 +20,9 @@ func (s *search) skipsBuildOutput(name, shown string) bool {
 		return false
 	case file == ".gitignore":
 		text, _ := fs.ReadFile(s.b.FS, name) // visit reports the error
-		return string(text) == layout.IgnoreAll
+		return string(text) == records.IgnoreAll
 	case slug == "":
-		return layout.IsBuildState(file)
+		return records.IsBuildState(file)
 	case matrix.Image(slug) == s.img.def.Name:
 		return true
 	case s.kind.isCopied() && !s.img.isGenerated(name):
@@ -37,21 +36,8 @@ func (s *search) skipsBuildOutput(name, shown string) bool {
 // builtImagesIn returns the slugs of the images that were built into dir, by the names of their files. It finds them by
 // their records, because only some commands know where the images go. Results are cached.
 func (f *finder) builtImagesIn(dir string) map[string]string {
-	slugs, known := f.builtCache[dir]
-	if known {
-		return slugs
+	if f.builtCache[dir] == nil {
+		f.builtCache[dir] = records.ImagesIn(f.b.FS, dir)
 	}
-	cells := path.Join(dir, layout.BuildRecords, layout.CellRecords)
-	entries, _ := fs.ReadDir(f.b.FS, cells) // most directories have none
-	slugs = make(map[string]string, len(entries))
-	for _, cell := range entries {
-		records, _ := fs.ReadDir(f.b.FS, path.Join(cells, cell.Name()))
-		for _, record := range records {
-			if file, ok := strings.CutSuffix(record.Name(), layout.RecordSuffix); ok {
-				slugs[file] = cell.Name()
-			}
-		}
-	}
-	f.builtCache[dir] = slugs
-	return slugs
+	return f.builtCache[dir]
 }

@@ -36,7 +36,7 @@ type Untracked struct {
 }
 
 // Untracked returns the untracked files of the config, sorted by path. A file is listed for each value that names
-// it. The result is empty without [Options.ForBuild].
+// it. Generated files are only listed with [Options.ForBuild].
 func (c *Config) Untracked() []Untracked {
 	if c.inputs == nil {
 		return nil
@@ -54,6 +54,15 @@ func (c *Config) OpenPlaces() []string {
 	return c.inputs.openPlaces
 }
 
+// Listed returns the bundle paths of the files and directories that `assets:` of the image matches. Directories end in
+// a slash.
+func (c *Config) Listed() []string {
+	if c.inputs == nil {
+		return nil
+	}
+	return c.inputs.listed.named
+}
+
 // noteUntracked records the files that r names and that can change without changing the digest: generated ones, and
 // those outside the bundle. See [Untracked]. name is the bundle path of r.
 func (s *search) noteUntracked(r request, name string) {
@@ -64,6 +73,9 @@ func (s *search) noteUntracked(r request, name string) {
 				NamedAt: s.namedAt.Span, Staged: p.staging.isStaged(),
 			})
 		}
+	}
+	if !s.o.ForBuild {
+		return
 	}
 	if !path.IsAbs(r.value) && !s.img.isWithin(name) {
 		s.noteGeneratedFiles(r, name)

@@ -9,9 +9,10 @@ import (
 	"slices"
 	"strings"
 
+	"tailor/internal/diag"
 	"tailor/internal/ic"
 	"tailor/internal/layout"
-	"tailor/internal/relpath"
+	"tailor/internal/records"
 	"tailor/internal/work"
 	"tailor/matrix"
 	"tailor/render"
@@ -27,7 +28,7 @@ type CleanOptions struct {
 	// Program is as in [BuildOptions]. If it starts with sudo or is a container engine, Clean uses that for files that
 	// belong to root.
 	Program render.Arg
-	// Old keeps the last build of each cell that the workspace still has.
+	// Old keeps the last build of each cell that the workspace still has, and the images that it builds or reads.
 	Old bool
 	// DryRun deletes nothing, and only finds out what would be deleted.
 	DryRun bool
@@ -39,7 +40,8 @@ type Deleted = build.Deleted
 
 // Clean deletes the images of the selected cells, with their records, logs and scratch files, and returns what it has
 // deleted. [Options.Names] may also name images and cells that the workspace no longer has. Clean waits for running
-// builds, and deletes only what a build has recorded.
+// builds, and deletes only what a build has recorded. With [Options.Set], it deletes only the images that have those
+// values in their names, and Old keeps those.
 func Clean(ctx context.Context, o Options, c CleanOptions) ([]Deleted, Diagnostics) {
 	r := newRun(ctx, o)
 	deleted, err := r.clean(c)
@@ -64,29 +66,31 @@ func (r *run) clean(c CleanOptions) ([]Deleted, error) {
 	o := build.CleanOptions{
 		Images: cmp.Or(c.Images, load.FromRoot(w, layout.DefaultImages)), Logs: c.Logs, Old: c.Old, DryRun: c.DryRun,
 		Program: strings.TrimSpace(program.Value), Container: calls.DefaultContainer(w),
-		Workspace: calls.WorkspacePath(w), Slugs: map[string]bool{}, Bases: map[string]bool{},
+		Configs: load.OutputDir(w), HasSet: len(r.Set) > 0,
 		OldName: r.oldImageName, Notify: r.Notify,
 	}
 	if !c.DryRun && r.lockForClean(o.Images) {
 		return nil, cmp.Or(r.ctx.Err(), errWaited)
 	}
-	for _, img := range w.Images {
-		for _, cell := range w.Evaluate(img) { // those that are skipped or for another architecture exist too
-			for _, output := range cell.Outputs {
-				o.Slugs[output.Slug] = true
-			}
-			if base := cell.ResolvedBase().Path; base != "" {
-				o.Bases[render.WithoutLinks(relpath.Resolve(w.Dir(), base))] = true
-			}
-		}
-	}
+	o.Targets, o.Faulty = build.TargetsOf(w)
 	if !r.failed() && !r.Selection().IsEmpty() {
-		o.IsSelected = r.selectRecorded(build.RecordedSlugs(o.Images), o.Slugs)
+		o.IsSelected = r.selectRecorded(records.Dir(o.Images).Cells(), o.Targets)
+	}
+	if !r.failed() && o.HasSet {
+		r.report.Add(unknownParams(w)...)
 	}
 	if err := r.stopIfFailed(); err != nil { // after an error, any cell could look removed
 		return nil, err
 	}
-	return build.Clean(r.ctx, o, &r.report), r.ctx.Err()
+	return build.Clean(r.ctx, w, o, &r.report), r.ctx.Err()
+}
+
+// unknownParams returns the errors about the names of `--set`. With a misspelt one, Old would delete what the user
+// wants to keep.
+func unknownParams(w *render.Workspace) []diag.Diagnostic {
+	var faults diag.Report
+	w.Plan(render.Selection{Faults: &faults})
+	return slices.DeleteFunc(faults.All(), func(d diag.Diagnostic) bool { return d.Code != render.CodeOverride })
 }
 
 // lockForClean keeps builds out of the directory images until the run ends, and reports whether it had to wait for one.
@@ -117,16 +121,16 @@ func (r *run) oldImageName(slug, digest string) string {
 }
 
 // selectRecorded returns the test for the selection of the run. The name of an image selects its removed and skipped
-// cells too. recorded are the slugs that have been built, and current those of the workspace.
-func (r *run) selectRecorded(recorded []string, current map[string]bool) func(slug string) bool {
+// cells too. recorded are the cells that have been built, and current those of the workspace.
+func (r *run) selectRecorded(recorded []records.Cell, current map[string]*build.Target) func(slug string) bool {
 	s := r.Selection()
 	isSelected := map[string]bool{}
 	hasConditions := len(s.Select)+len(s.Slugs) > 0
 	s.Names = slices.DeleteFunc(slices.Clone(s.Names), func(name render.Arg) (isRemoved bool) {
-		for _, slug := range recorded {
-			if !hasConditions && (slug == name.Value || matrix.Image(slug) == name.Value) {
-				isSelected[slug] = true
-				isRemoved = !current[name.Value] && r.workspace.Image(name.Value) == nil
+		for _, cell := range recorded {
+			if !hasConditions && (cell.Slug == name.Value || matrix.Image(cell.Slug) == name.Value) {
+				isSelected[cell.Slug] = true
+				isRemoved = current[name.Value] == nil && r.workspace.Image(name.Value) == nil
 			}
 		}
 		return isRemoved

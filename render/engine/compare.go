@@ -58,7 +58,7 @@ func (r *run) diff(c CompareOptions) (*diff.Result, error) {
 
 // Effect is the result of [Affected].
 type Effect struct {
-	// Slugs are the cells that are new or have another digest, and Removed those that are gone.
+	// Slugs are the cells that are new or have other inputs, and Removed those that are gone.
 	Slugs, Removed []string
 	// OfFiles is true if files were named. Slugs are then the cells that use them, and Removed those that used a
 	// deleted one and are gone.

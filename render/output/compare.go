@@ -14,6 +14,7 @@ import (
 
 	"tailor/internal/diag"
 	"tailor/internal/layout"
+	"tailor/internal/records"
 	"tailor/internal/source"
 	"tailor/render"
 	"tailor/render/bundle"
@@ -33,7 +34,7 @@ type comparison struct {
 	filesToRemove map[string]bool // toRemove without the parent directories
 	toBackUp      []string        // the stale configs that the review wants backed up
 
-	buildCopies func() map[string]string // memoizes readBuildCopies
+	buildCopies func() map[string]string // memoizes records.Copies
 
 	orphans      []*Case // the exported configs that no cell makes
 	manifestOnly bool    // the cases are decided by the manifest alone, and there are no orphans
@@ -75,7 +76,7 @@ func inspect(ctx context.Context, want Want, manifestOnly bool) *Inspection {
 		atWantedPaths: bundle.FileSet{}, toRemove: map[string]bool{}, filesToRemove: map[string]bool{},
 		manifestOnly: manifestOnly,
 	}
-	c.buildCopies = sync.OnceValue(func() map[string]string { return readBuildCopies(want.Dir) })
+	c.buildCopies = sync.OnceValue(func() map[string]string { return records.Copies(want.Dir) })
 	in := &Inspection{comparison: c}
 	var manifestErr error
 	c.prevFile, c.prevSum, manifestErr = openManifest(want.Dir)

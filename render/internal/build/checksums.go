@@ -18,7 +18,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"tailor/internal/diag"
-	"tailor/internal/layout"
+	"tailor/internal/records"
 	"tailor/internal/relpath"
 	"tailor/internal/source"
 	"tailor/internal/work"
@@ -30,33 +30,15 @@ import (
 // checksums has the SHA-256 of each file of an image, by its path in the image. An image that is a file has only ".".
 type checksums map[string]string
 
-// storedChecksums is the file beside a record. It is valid as long as the record describes the same image, which the
-// script checks by other means.
-type storedChecksums struct {
-	Image string    `json:"image"` // see describedImage
-	Files checksums `json:"files"`
-}
-
 // errReplaced says that another process has started to build an image again.
 var errReplaced = errors.New("another build is replacing it")
-
-// describedImage returns a hash of what the record of c says about the content of its image, or "" if it says nothing.
-func (b *builder) describedImage(c calls.Call) string {
-	_, lines, isFound := strings.Cut(readText(calls.RecordOf(b.list, c)), "\nimage ")
-	if !isFound {
-		return ""
-	}
-	sum := sha256.Sum256([]byte(lines))
-	return hex.EncodeToString(sum[:])
-}
 
 // checksumsOf returns the checksums of the image of c, which is up to date. It reads the image only if no earlier run
 // has.
 func (b *builder) checksumsOf(ctx context.Context, c calls.Call) (checksums, error) {
-	name := b.besideRecord(c, layout.SumsSuffix)
-	described := b.describedImage(c)
-	var stored storedChecksums
-	if json.Unmarshal([]byte(readText(name)), &stored) == nil && stored.Image == described && described != "" {
+	cell, name := calls.RecordsOf(c)
+	described := cell.Record(name).ImageID()
+	if stored, ok := cell.Checksums(name); ok {
 		return stored.Files, nil
 	}
 	before, err := os.Stat(c.Output)
@@ -68,12 +50,12 @@ func (b *builder) checksumsOf(ctx context.Context, c calls.Call) (checksums, err
 		return nil, err
 	}
 	after, err := os.Stat(c.Output)
-	if err != nil || !os.SameFile(before, after) || exists(b.besideRecord(c, layout.LeftoverSuffix)) ||
-		b.describedImage(c) != described {
+	if err != nil || !os.SameFile(before, after) || exists(cell.LeftoverMark(name)) ||
+		cell.Record(name).ImageID() != described {
 		return nil, errReplaced
 	}
-	if text, err := json.Marshal(storedChecksums{described, sums}); err == nil && !b.DryRun {
-		store(name, string(text))
+	if text, err := json.Marshal(records.Checksums{Image: described, Files: sums}); err == nil && !b.DryRun {
+		store(cell.ChecksumsFile(name), string(text))
 	}
 	return sums, nil
 }
@@ -140,13 +122,6 @@ func (b *builder) findChecksums(ctx context.Context) []checksums {
 func (b *builder) checkChecksumsFile() bool {
 	if b.Checksums == "" {
 		return true
-	}
-	for _, c := range b.list.Calls {
-		if relpath.IsWithin(render.WithoutLinks(b.Checksums), render.WithoutLinks(c.Output)) {
-			b.report.Add(diag.New(output.CodeInTheWay, source.NewOutputPath(b.Checksums).Whole(),
-				"the checksums would overwrite the image `"+c.Output+"`", "name another file with `--checksums`"))
-			return false
-		}
 	}
 	dir := filepath.Dir(b.Checksums)
 	err := os.MkdirAll(dir, 0o777)

@@ -1,109 +1,118 @@
 package build
 
 import (
-	"context"
-	"os/exec"
+	"os"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"strings"
 
-	"tailor/internal/work"
-	"tailor/matrix"
-	"tailor/render"
-	"tailor/render/internal/calls"
+	"tailor/internal/records"
 )
 
-// This file decides which images [Clean] may delete.
+// This file decides which images [Clean] may delete. In doubt, it keeps them.
 
-// recordedImage is one name of the image of a cell.
-type recordedImage struct {
-	cell *recordedCell
-	name string
-	// isOwn and isPreviousOwn say whether the image and its last good version still are what a build has made.
-	isOwn, isPreviousOwn bool
-}
-
-// choose returns the selected cells, and those of their images that should be deleted.
-func (c *cleaner) choose() (cells []*recordedCell, images []*recordedImage) {
-	for _, slug := range RecordedSlugs(c.Images) {
-		cell := readCell(c.Images, slug, c.OldName)
-		isSelected := c.IsSelected == nil || c.IsSelected(slug)
-		c.leaveToOthers(&cell, isSelected)
-		var kept []string
-		switch {
-		case !c.Slugs[slug]: // the cell was removed
-		case !isSelected:
-			kept = cell.builtNames()
-		case c.Old:
-			kept = cell.latestNames()
-		}
-		for _, name := range cell.names {
-			if c.Old && c.Bases[render.WithoutLinks(filepath.Join(c.Images, name))] {
-				kept = append(kept, name)
-			}
-		}
+// choose fills c.isKept, and returns the images whose records the selected cells give up. The file of such an image
+// remains if it is in c.isKept.
+func (c *cleaner) choose(cells []*recordedCell) (images []*recordedImage) {
+	for _, cell := range cells {
+		kept := c.keptNames(cell)
 		for _, name := range kept {
 			c.isKept[name] = true
 		}
-		if isSelected {
-			cells = append(cells, &cell)
-			images = append(images, c.imagesOf(&cell, kept)...)
+		for _, name := range cell.names {
+			previous := records.Previous(filepath.Join(c.Images, name))
+			switch {
+			case !cell.isSelected:
+			case !slices.Contains(kept, name), c.Old && cell.isRemoved:
+				images = append(images, &recordedImage{cell: cell, name: name})
+			case c.Old && exists(previous):
+				c.Notify("keeping `" + previous + "`, the last good image of " + cell.Slug)
+			}
 		}
 	}
-	return cells, images
-}
-
-// leaveToOthers removes the images of other workspaces from cell. A workspace that is gone may have been moved. It is
-// taken for this one if this one has an image of that name, or if the user has named the cell.
-func (c *cleaner) leaveToOthers(cell *recordedCell, isSelected bool) {
-	cell.names = slices.DeleteFunc(cell.names, func(name string) bool {
-		other := cell.workspaceOf(c.Images, name)
-		if other == c.Workspace || !isWorkspace(other) && (c.IsSelected != nil && isSelected || c.hasImageOf(cell.slug)) {
-			return false
-		}
-		cell.isShared = true
-		c.isKept[name] = true
-		if isSelected && !slices.Contains(c.others, other) {
-			c.others = append(c.others, other)
-			c.Notify("keeping the images of another workspace, `" + other + "`")
-		}
-		return true
-	})
-	cell.leftovers = slices.DeleteFunc(cell.leftovers, func(name string) bool { return c.isKept[name] })
-}
-
-// hasImageOf reports whether the workspace has the image that slug belongs to.
-func (c *cleaner) hasImageOf(slug string) bool {
-	for other := range c.Slugs {
-		if matrix.Image(other) == matrix.Image(slug) {
-			return true
-		}
-	}
-	return false
-}
-
-// imagesOf returns the images of cell other than those called kept.
-func (c *cleaner) imagesOf(cell *recordedCell, kept []string) (images []*recordedImage) {
-	for _, name := range cell.names {
-		if !slices.Contains(kept, name) {
-			images = append(images, &recordedImage{cell: cell, name: name})
-		} else if previous := calls.PreviousImage(filepath.Join(c.Images, name)); exists(previous) {
-			c.Notify("keeping `" + previous + "`, the last good image of " + cell.slug)
-		}
+	if c.Old {
+		c.keepInputs(cells, images)
 	}
 	return images
 }
 
-// verify asks the script which of the files are still what their records describe.
-func (c *cleaner) verify(ctx context.Context, images []*recordedImage) {
-	scratch, remove := makeScratchDir()
-	defer remove()
-	_ = work.Each(ctx, "checking images", len(images), runtime.GOMAXPROCS(0), func(_, i int) { // Clean checks ctx.Err
-		image := images[i]
-		args := calls.OwnImagesArgs(image.cell.slug, filepath.Join(c.Images, image.name), scratch)
-		out, _ := exec.CommandContext(ctx, "sh", args...).Output() // without an answer, nothing is deleted
-		image.isOwn = strings.Contains(string(out), "image")
-		image.isPreviousOwn = strings.Contains(string(out), "previous")
+// keptNames returns the names of the images of cell that must remain.
+func (c *cleaner) keptNames(cell *recordedCell) []string {
+	switch {
+	case !cell.isSelected && cell.isRemoved:
+		return nil
+	case !cell.isSelected:
+		return cell.Built(cell.names)
+	case c.Old:
+		latest := cell.Latest(cell.names)
+		return slices.DeleteFunc(slices.Clone(cell.Built(cell.names)), func(name string) bool {
+			return c.isOld(cell, name, slices.Contains(latest, name))
+		})
+	case c.HasSet:
+		return slices.DeleteFunc(slices.Clone(cell.names), func(name string) bool { return c.hasSetValues(cell, name) })
+	}
+	return nil
+}
+
+// hasSetValues reports whether the name of an image of cell certainly has the values of `--set`.
+func (c *cleaner) hasSetValues(cell *recordedCell, name string) bool {
+	if t := c.Targets[cell.Slug]; t != nil {
+		return t.hasSetValues(name)
+	}
+	return c.anyTarget(func(t *Target) bool { return t.hasSetValues(name) })
+}
+
+// isOld reports whether `--old` may delete an image of cell, unless it is an input.
+func (c *cleaner) isOld(cell *recordedCell, name string, isLatest bool) bool {
+	if isLatest && !cell.isRemoved {
+		return false
+	}
+	return !c.anyTarget(func(t *Target) bool {
+		return t.hasName(name) || c.HasSet && t.mayHaveSetValues(name) || isLatest && c.isLastGoodFor(t, cell, name)
 	})
+}
+
+// isLastGoodFor reports whether the latest image of a removed cell may be the last good one of t, as after a value was
+// renamed: t could have that name, and has not been built since.
+func (c *cleaner) isLastGoodFor(t *Target, removed *recordedCell, name string) bool {
+	own, err := os.Stat(c.dir.Cell(t.output.Slug).LastRecordFile())
+	if err != nil {
+		return t.readings(name, noParam) > 0
+	}
+	other, err := os.Stat(removed.LastRecordFile())
+	return (err != nil || !own.ModTime().After(other.ModTime())) && t.readings(name, t.isFromFragment) > 0
+}
+
+// keepInputs keeps those of images that a cell reads, or that its last build has read. That build may have had other
+// values of `--set`, or flags after `--`.
+func (c *cleaner) keepInputs(cells []*recordedCell, images []*recordedImage) {
+	lastReaders := map[string]string{} // by each element of a path, because a record does not say where its names start
+	for _, cell := range cells {
+		for _, name := range cell.Latest(cell.names) {
+			for element := range strings.SplitSeq(strings.Join(cell.InputsOf(name), "/"), "/") {
+				if c.isKept[name] && element != name {
+					lastReaders[element] = cell.Slug
+				}
+			}
+		}
+	}
+	for _, image := range images {
+		if c.isKept[image.name] || len(image.cell.Built([]string{image.name})) == 0 {
+			continue
+		}
+		path := filepath.Join(c.Images, image.name)
+		broken := c.survey().Broken
+		reader, _ := c.survey().Reader(path)
+		switch {
+		case reader != "":
+			c.Notify("keeping `" + path + "`, because " + reader + " reads it")
+		case lastReaders[image.name] != "":
+			c.Notify("keeping `" + path + "`, because " + lastReaders[image.name] + " was built from it")
+		case broken != "":
+			c.Notify("keeping `" + path + "`, because " + broken + " has errors and might read it")
+		default:
+			continue
+		}
+		c.isKept[image.name] = true
+	}
 }

@@ -7,17 +7,18 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
+	"sync"
 
 	"golang.org/x/sys/unix"
 
 	"tailor/internal/diag"
 	"tailor/internal/dirlock"
 	"tailor/internal/ic"
-	"tailor/internal/layout"
+	"tailor/internal/records"
 	"tailor/internal/work"
 	"tailor/render"
 	"tailor/render/internal/calls"
+	"tailor/render/internal/inputs"
 )
 
 // CleanOptions say what [Clean] deletes. [tailor/render/engine.CleanOptions] describes the first fields.
@@ -26,10 +27,12 @@ type CleanOptions struct {
 	Old, DryRun  bool
 	// Program and Container are the command and the container image for files that belong to root.
 	Program, Container string
-	// Workspace is the result of [calls.WorkspacePath]. Slugs are the cells that it has today, and Bases the absolute
-	// paths of the base images that those name.
-	Workspace    string
-	Slugs, Bases map[string]bool
+	// Configs is the output directory of the workspace.
+	Configs string
+	// Targets and Faulty are the results of [TargetsOf]. HasSet says that the workspace has values from `--set`.
+	Targets map[string]*Target
+	Faulty  []string
+	HasSet  bool
 	// OldName returns the name of the image of a slug if that was built from a digest, or "" if it is unknown.
 	OldName func(slug, digest string) string
 	// IsSelected reports whether a recorded cell is meant. It is nil if all are.
@@ -50,6 +53,9 @@ type Deleted struct {
 type cleaner struct {
 	CleanOptions
 
+	dir        records.Dir          // Images
+	workspace  string               // see [calls.WorkspacePath]
+	survey     func() inputs.Survey // renders all cells on its first call
 	report     *diag.Report
 	deleted    []Deleted
 	isGone     map[string]bool // the paths that are deleted, or would be in a dry run
@@ -61,16 +67,20 @@ type cleaner struct {
 // LockForClean waits until no build is running in the directory images, and keeps new ones waiting until release is
 // called. It calls waiting if it has to wait.
 func LockForClean(ctx context.Context, images string, waiting func()) (release func()) {
-	if !exists(cleanLock(images)) && len(RecordedSlugs(images)) == 0 {
+	dir := records.Dir(images)
+	if !exists(dir.CleanLock()) && len(dir.Cells()) == 0 {
 		return func() {}
 	}
-	return dirlock.Hold(ctx, cleanLock(images), false, waiting)
+	return dirlock.Hold(ctx, dir.CleanLock(), false, waiting)
 }
 
 // Clean deletes what builds have recorded as their own, and reports what it cannot delete. The caller holds the lock of
 // [LockForClean], unless this is a dry run.
-func Clean(ctx context.Context, o CleanOptions, report *diag.Report) []Deleted {
-	c := &cleaner{CleanOptions: o, report: report, isGone: map[string]bool{}, isKept: map[string]bool{}}
+func Clean(ctx context.Context, w *render.Workspace, o CleanOptions, report *diag.Report) []Deleted {
+	c := &cleaner{
+		CleanOptions: o, dir: records.Dir(o.Images), report: report, isGone: map[string]bool{}, isKept: map[string]bool{},
+		workspace: calls.WorkspacePath(w), survey: sync.OnceValue(inputs.NewFinder(w, o.Configs, o.Images).Survey),
+	}
 	if err := unix.Access(o.Images, unix.W_OK); errors.Is(err, fs.ErrPermission) && !o.DryRun {
 		report.Add(diag.Diagnostic{
 			Code: render.CodeNotDeleted, Message: "you may not delete anything in `" + o.Images + "`",
@@ -78,16 +88,23 @@ func Clean(ctx context.Context, o CleanOptions, report *diag.Report) []Deleted {
 		})
 		return nil
 	}
-	cells, images := c.choose()
-	c.verify(ctx, images)
+	cells := c.readCells()
+	images := c.choose(cells)
+	if c.isByName() && len(images) == 0 {
+		c.Notify("no image has the values of `--set` in its name")
+	}
+	c.verify(ctx, images, cells)
 	work.Begin(ctx, "deleting")
 	for _, image := range images {
 		c.deleteImage(ctx, image)
 	}
+	c.deleteCopies(ctx, images)
 	for _, cell := range cells {
-		c.deleteRest(ctx, cell, images)
+		if cell.isSelected {
+			c.deleteRest(ctx, cell, images)
+		}
 	}
-	if o.IsSelected == nil && !o.Old && c.others == nil {
+	if c.deletesAll() {
 		c.deleteSharedFiles(ctx)
 	}
 	if ctx.Err() == nil {
@@ -96,21 +113,30 @@ func Clean(ctx context.Context, o CleanOptions, report *diag.Report) []Deleted {
 	return c.deleted
 }
 
+// isByName reports whether only the images with the values of `--set` in their names are deleted.
+func (c *cleaner) isByName() bool { return c.HasSet && !c.Old }
+
+// deletesAll reports whether no image is meant to remain in the directory.
+func (c *cleaner) deletesAll() bool {
+	return c.IsSelected == nil && !c.Old && !c.HasSet && c.others == nil
+}
+
 // deleteImage deletes an image and its last good version, if builds have made them.
 func (c *cleaner) deleteImage(ctx context.Context, image *recordedImage) {
 	if c.isKept[image.name] {
 		return
 	}
 	path := filepath.Join(c.Images, image.name)
-	if image.isOwn || slices.Contains(image.cell.leftovers, image.name) {
+	if image.isOwn || image.isLeftover {
+		c.deleteSecondFile(ctx, image)
 		if info, err := os.Lstat(path); err == nil && info.IsDir() && !c.DryRun {
-			store(image.cell.file(image.name, layout.LeftoverSuffix), "") // half of it would no longer match its record
+			store(image.cell.LeftoverMark(image.name), "") // half of it would no longer match its record
 		}
 		c.delete(ctx, path)
 	} else {
 		c.unverified = append(c.unverified, path)
 	}
-	previous := calls.PreviousImage(path)
+	previous := records.Previous(path)
 	if image.isPreviousOwn {
 		c.delete(ctx, previous)
 	} else {
@@ -119,100 +145,76 @@ func (c *cleaner) deleteImage(ctx context.Context, image *recordedImage) {
 }
 
 // deleteRest deletes the replaced images of cell, and the records of those images that are gone. Unless the cell keeps
-// its last build, it also deletes its log and its scratch files.
+// a build, it also deletes its log and its scratch files.
 func (c *cleaner) deleteRest(ctx context.Context, cell *recordedCell, images []*recordedImage) {
+	images = slices.DeleteFunc(slices.Clone(images), func(image *recordedImage) bool { return image.cell != cell })
+	keepsBuild := len(images) < len(cell.names) || c.Old && !cell.isRemoved || c.isByName() && len(images) == 0
 	isEmpty := true
-	forget := func(name string) {
-		path := filepath.Join(c.Images, name)
-		if !c.isKept[name] && (c.remains(path) || c.remains(calls.PreviousImage(path))) {
-			isEmpty = false
-		} else {
-			c.deleteRecords(ctx, cell, name)
-		}
-	}
 	for _, name := range cell.leftovers {
-		if !slices.Contains(cell.names, name) {
+		if !slices.Contains(cell.names, name) && !c.isByName() {
 			c.delete(ctx, filepath.Join(c.Images, name))
-			forget(name)
+			images = append(images, &recordedImage{cell: cell, name: name})
 		}
 	}
 	for _, image := range images {
-		if image.cell == cell {
-			forget(image.name)
+		if c.needsRecord(image) {
+			isEmpty = false
+			continue
+		}
+		c.deleteState(ctx, cell.FilesOf(image.name)...)
+		if !c.isKept[image.name] {
+			c.deleteState(ctx, c.dir.CachedSums(image.name)...)
 		}
 	}
-	if c.Old && c.Slugs[cell.slug] || cell.isShared {
+	if keepsBuild || cell.isShared {
 		return
 	}
-	c.deleteLogs(ctx, cell.slug)
-	if c.deleteBuildDirs(ctx, cell.slug) && isEmpty {
-		c.deleteState(ctx, cell.lastRecord, cell.dir)
+	c.deleteLogs(ctx, cell.Slug)
+	for _, dir := range cell.ScratchDirs() {
+		isEmpty = c.delete(ctx, dir) && isEmpty
 	}
+	if isEmpty {
+		c.deleteState(ctx, cell.LastRecordFile(), cell.Dir())
+	}
+}
+
+// needsRecord reports whether a file remains under the name of image, and is not that of another cell.
+func (c *cleaner) needsRecord(image *recordedImage) bool {
+	if c.isKept[image.name] {
+		return image.isOwn || image.isPreviousOwn
+	}
+	path := filepath.Join(c.Images, image.name)
+	return c.remains(path) || c.remains(records.Previous(path))
 }
 
 // deleteLogs deletes the logs of slug and those of its clones.
 func (c *cleaner) deleteLogs(ctx context.Context, slug string) {
 	log := logFile(c.Images, c.Logs, slug)
 	for _, name := range namesIn(filepath.Dir(log)) {
-		plain := layout.WithoutCloneMark(name)
+		plain := records.WithoutCloneMark(name)
 		if plain == filepath.Base(log) || plain == filepath.Base(debugLogBeside(log)) {
 			c.delete(ctx, filepath.Join(filepath.Dir(log), name))
 		}
 	}
 }
 
-// deleteBuildDirs deletes the build directory of slug and what its killed builds have left. It reports whether all
-// are gone.
-func (c *cleaner) deleteBuildDirs(ctx context.Context, slug string) bool {
-	dirs := filepath.Join(c.Images, layout.BuildDirs)
-	areGone := true
-	for _, name := range namesIn(dirs) {
-		if name == slug || name == slug+layout.TempSuffix || strings.HasPrefix(name, slug+".killed.") {
-			areGone = c.delete(ctx, filepath.Join(dirs, name)) && areGone
-		}
-	}
-	return areGone
-}
-
 // remains reports whether path exists, or would after a dry run.
 func (c *cleaner) remains(path string) bool { return exists(path) && !c.isGone[path] }
 
-// deleteRecords deletes the records and the cached checksums for the image of cell that is called name.
-func (c *cleaner) deleteRecords(ctx context.Context, cell *recordedCell, name string) {
-	for _, suffix := range []string{
-		layout.SumsSuffix, layout.PartsSuffix, layout.LeftoverSuffix, layout.RecordSuffix, layout.WorkspaceSuffix,
-	} {
-		c.deleteState(ctx, cell.file(name, suffix))
-	}
-	cache := filepath.Join(c.Images, layout.BuildRecords, layout.SumCache)
-	for _, entry := range namesIn(cache) { // each is named after a path, with `%` for the slashes
-		if !c.isKept[name] && slices.Contains(strings.Split(strings.TrimSuffix(entry, ".lock"), "%"), name) {
-			c.deleteState(ctx, filepath.Join(cache, entry))
-		}
-	}
-}
-
 // deleteSharedFiles deletes the downloaded base images and the caches, which belong to no single cell.
 func (c *cleaner) deleteSharedFiles(ctx context.Context) {
-	records := filepath.Join(c.Images, layout.BuildRecords)
-	cache := filepath.Join(c.Images, layout.BaseCache)
 	// The images may be in a directory that has a .cache of the user.
-	lock := filepath.Join(records, layout.CacheLock)
-	if exists(lock) && c.delete(ctx, filepath.Join(cache, ic.CacheContent)) {
-		c.deleteState(ctx, lock)
-		c.deleteIfEmpty(cache)
+	if exists(c.dir.CacheLock()) && c.delete(ctx, filepath.Join(c.dir.BaseCache(), ic.CacheContent)) {
+		c.deleteState(ctx, c.dir.CacheLock())
+		c.deleteIfEmpty(c.dir.BaseCache())
 	}
-	if !exists(cleanLock(c.Images)) {
+	if !exists(c.dir.CleanLock()) {
 		return
 	}
-	for _, name := range namesIn(records) {
-		if name == layout.SumCache || strings.HasPrefix(name, layout.FetchedPrefix) {
-			c.deleteState(ctx, filepath.Join(records, name))
-		}
-	}
-	c.deleteIfEmpty(filepath.Join(records, layout.CellRecords))
-	c.deleteIfEmpty(filepath.Join(c.Images, layout.BuildLogs))
-	c.deleteIfEmpty(filepath.Join(c.Images, layout.BuildDirs))
+	c.deleteState(ctx, c.dir.SharedCaches()...)
+	c.deleteIfEmpty(c.dir.CellDirs())
+	c.deleteIfEmpty(c.dir.Logs())
+	c.deleteIfEmpty(c.dir.BuildDirs())
 }
 
 // noteUnverified says which files were kept although they have the names of images. After a clean of everything, it
@@ -224,7 +226,7 @@ func (c *cleaner) noteUnverified() {
 			c.Notify("keeping `" + path + "`, because it is not what tailor has built")
 		}
 	}
-	if c.IsSelected != nil || c.Old || c.others != nil || c.report.HasErrors() {
+	if !c.deletesAll() || c.report.HasErrors() {
 		return
 	}
 	unknown := slices.DeleteFunc(namesIn(c.Images), func(name string) bool {

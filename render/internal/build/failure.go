@@ -13,6 +13,7 @@ import (
 
 	"tailor/internal/diag"
 	"tailor/internal/ic"
+	"tailor/internal/records"
 	"tailor/internal/subprocess"
 	"tailor/render/internal/calls"
 )
@@ -22,6 +23,9 @@ const codeFailed diag.Code = "T0710"
 
 // exitNotFound is the exit status of a shell that cannot find a program.
 const exitNotFound = 127
+
+// errEmpty says that the command has succeeded, but that its image has no content.
+var errEmpty = errors.New("the image is empty")
 
 // failure is the error for one build.
 type failure struct {
@@ -105,6 +109,9 @@ func (b *builder) buildError(i int, log string, err error) diag.Diagnostic {
 		if calls.Engine(b.list) != "" {
 			d.Help = "the engine must run on this machine, or share these directories with it"
 		}
+	case errors.Is(err, errEmpty):
+		d.Message += ": Image Customizer reported success, but `" + r.Output + "` is empty"
+		d.Help = "if a wrapper starts it, make that wrapper fail when one of its commands does"
 	case pathErr != nil && pathErr.Path == b.logOf(i):
 		return b.writeError(pathErr.Path, err)
 	case !hasRun:
@@ -169,7 +176,7 @@ func isFull(dir string) bool {
 
 // lastGoodNote says where the image is that the build of r has set aside. It returns "" if there is none.
 func lastGoodNote(r Result) string {
-	previous := calls.PreviousImage(r.Output)
+	previous := records.Previous(r.Output)
 	if _, err := os.Lstat(previous); err != nil {
 		return ""
 	}

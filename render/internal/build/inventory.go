@@ -1,43 +1,126 @@
 package build
 
 import (
-	"cmp"
+	"context"
 	"os"
+	"os/exec"
 	"path/filepath"
-	"regexp"
+	"runtime"
 	"slices"
 	"strings"
-	"time"
 
 	"tailor/internal/layout"
+	"tailor/internal/records"
 	"tailor/internal/relpath"
+	"tailor/internal/work"
+	"tailor/matrix"
 	"tailor/render"
+	"tailor/render/internal/calls"
 )
 
-// This file reads what the builds in a directory of images have recorded. docs/internals/builds.md lists the files.
+// This file finds out which files in a directory of images the builds of this workspace have made.
 
 // recordedCell is a cell that has been built, or whose build has at least started.
 type recordedCell struct {
-	slug       string
-	dir        string   // has its records
-	lastRecord string   // the path of the copy of its latest record
+	records.Cell
+
 	names      []string // of its images, apart from those of other workspaces
-	isShared   bool     // other workspaces have images of a cell with this slug
 	leftovers  []string // the names of its unfinished and replaced images
+	isSelected bool
+	isRemoved  bool // the workspace no longer has it, whatever `--set` says
+	isShared   bool // other workspaces have images of a cell with this slug
 }
 
-// RecordedSlugs returns the sorted slugs that have records in the directory images.
-func RecordedSlugs(images string) []string {
-	records := filepath.Join(images, layout.BuildRecords)
-	slugs := namesIn(filepath.Join(records, layout.CellRecords))
-	startsWithDigest := regexp.MustCompile(`^[0-9a-f]{64}\s`).MatchString
-	for _, name := range namesIn(records) { // earlier releases wrote only these
-		if !slices.Contains(slugs, name) && startsWithDigest(readText(filepath.Join(records, name))) {
-			slugs = append(slugs, name)
+// recordedImage is one name of the image of a cell.
+type recordedImage struct {
+	cell *recordedCell
+	name string
+	// isOwn and isPreviousOwn say whether the image and its last good version still are what a build has made.
+	isOwn, isPreviousOwn bool
+	isLeftover           bool // a killed build has left the file
+}
+
+// readCells returns all recorded cells.
+func (c *cleaner) readCells() (cells []*recordedCell) {
+	for _, recorded := range c.dir.Cells() {
+		slug := recorded.Slug
+		cell := &recordedCell{
+			Cell: recorded, names: recorded.Names(), leftovers: recorded.Leftovers(),
+			isSelected: c.IsSelected == nil || c.IsSelected(slug),
+			isRemoved:  !c.mayHaveSlug(slug),
+		}
+		if last := cell.LastRecord(); last.IsOld() {
+			if name := c.OldName(slug, last.Digest()); name != "" && !slices.Contains(cell.names, name) {
+				cell.names = append(cell.names, name)
+			}
+		}
+		c.leaveToOthers(cell)
+		cells = append(cells, cell)
+	}
+	return cells
+}
+
+// mayHaveSlug reports whether the workspace has a slug, or could have it with other params or without its errors.
+func (c *cleaner) mayHaveSlug(slug string) bool {
+	return c.Targets[slug] != nil || c.anyTarget(func(t *Target) bool { return t.mayHaveSlug(slug) }) ||
+		slices.ContainsFunc(c.Faulty, func(stem string) bool { return strings.HasPrefix(slug, stem+"_") })
+}
+
+func (c *cleaner) anyTarget(test func(*Target) bool) bool {
+	for _, t := range c.Targets {
+		if test(t) {
+			return true
 		}
 	}
-	slices.Sort(slugs)
-	return slugs
+	return false
+}
+
+// leaveToOthers removes the images of other workspaces from cell. A workspace that is gone may have been moved. It is
+// taken for this one if this one has an image of that name, or if the user has named the cell.
+func (c *cleaner) leaveToOthers(cell *recordedCell) {
+	isSameImage := func(t *Target) bool { return t.cell.Image.Name == matrix.Image(cell.Slug) }
+	isNamed := c.IsSelected != nil && cell.isSelected
+	cell.names = slices.DeleteFunc(cell.names, func(name string) bool {
+		other := filepath.Join(render.WithoutLinks(c.Images), cell.Workspace(name))
+		if other == c.workspace || !isWorkspace(other) && (isNamed || c.anyTarget(isSameImage)) {
+			return false
+		}
+		cell.isShared = true
+		c.isKept[name] = true
+		if cell.isSelected && !slices.Contains(c.others, other) {
+			c.others = append(c.others, other)
+			c.Notify("keeping the images of another workspace, `" + other + "`")
+		}
+		return true
+	})
+	cell.leftovers = slices.DeleteFunc(cell.leftovers, func(name string) bool { return c.isKept[name] })
+}
+
+// isWorkspace reports whether path, which a record names, still is a workspace.
+func isWorkspace(path string) bool {
+	if !relpath.IsDir(path) {
+		return exists(path)
+	}
+	return exists(filepath.Join(path, layout.Workspace)) || exists(filepath.Join(path, layout.Image))
+}
+
+// verify asks the script which of the files are still what their records describe. cells are all recorded cells,
+// because another one may have built a good image where a killed build had left its mark.
+func (c *cleaner) verify(ctx context.Context, images []*recordedImage, cells []*recordedCell) {
+	scratch, remove := makeScratchDir()
+	defer remove()
+	_ = work.Each(ctx, "checking images", len(images), runtime.GOMAXPROCS(0), func(_, i int) { // Clean checks ctx.Err
+		image := images[i]
+		isOwn := func(cell *recordedCell, file string) bool {
+			return slices.Contains(cell.names, image.name) && exists(file) &&
+				exec.CommandContext(ctx, "sh", calls.IsOwnArgs(cell.Cell, image.name, file, scratch)...).Run() == nil
+		}
+		path := c.dir.Join(image.name)
+		image.isOwn = isOwn(image.cell, path)
+		image.isPreviousOwn = isOwn(image.cell, records.Previous(path))
+		image.isLeftover = slices.Contains(image.cell.leftovers, image.name) &&
+			!slices.ContainsFunc(cells, func(other *recordedCell) bool { return isOwn(other, path) })
+	})
 }
 
 // namesIn returns the sorted names in a directory, which may be missing.
@@ -48,86 +131,4 @@ func namesIn(dir string) []string {
 		names[i] = e.Name()
 	}
 	return names
-}
-
-// readCell reads the records of slug. A record of an earlier release has only the digest of its image, so oldName must
-// find the name from that, or return "".
-func readCell(images, slug string, oldName func(slug, digest string) string) recordedCell {
-	records := filepath.Join(images, layout.BuildRecords)
-	c := recordedCell{
-		slug: slug, dir: filepath.Join(records, layout.CellRecords, slug), lastRecord: filepath.Join(records, slug),
-	}
-	isImageName := func(name string) bool { return filepath.IsLocal(name) && name != "." && !layout.IsBuildState(name) }
-	for _, file := range namesIn(c.dir) {
-		if name, ok := strings.CutSuffix(file, layout.RecordSuffix); ok && isImageName(name) {
-			c.names = append(c.names, name)
-		} else if name, ok := strings.CutSuffix(file, layout.LeftoverSuffix); ok && isImageName(name) {
-			c.leftovers = append(c.leftovers, name)
-		}
-	}
-	if c.hasOldRecord() {
-		name := oldName(slug, strings.Fields(readText(c.lastRecord))[0])
-		if name != "" && !slices.Contains(c.names, name) {
-			c.names = append(c.names, name)
-		}
-	}
-	return c
-}
-
-// file returns the path of the file for the image called name that ends in suffix.
-func (c recordedCell) file(name, suffix string) string { return filepath.Join(c.dir, name+suffix) }
-
-// hasOldRecord reports whether an earlier release has written the last record.
-func (c recordedCell) hasOldRecord() bool {
-	text := readText(c.lastRecord)
-	return strings.TrimSpace(text) != "" && !strings.Contains(text, "\nformat ")
-}
-
-// builtNames returns the names of the images that have been built successfully.
-func (c recordedCell) builtNames() []string {
-	return slices.DeleteFunc(slices.Clone(c.names), func(name string) bool {
-		return readText(c.file(name, layout.RecordSuffix)) == "" && !c.hasOldRecord()
-	})
-}
-
-// latestNames returns the name of the last successful build, and that of the image that was last asked for.
-// The clones of such an image are included.
-func (c recordedCell) latestNames() []string {
-	if c.hasOldRecord() {
-		return c.names
-	}
-	latest := ""
-	latestTime := time.Time{}
-	lastText := readText(c.lastRecord)
-	for _, name := range c.builtNames() {
-		record := c.file(name, layout.RecordSuffix)
-		if readText(record) == lastText {
-			latest = name
-			break
-		}
-		if info, err := os.Stat(record); err == nil && info.ModTime().After(latestTime) {
-			latest = name
-			latestTime = info.ModTime()
-		}
-	}
-	requested := strings.TrimSuffix(readText(filepath.Join(c.dir, layout.RequestRecord)), "\n")
-	return slices.DeleteFunc(slices.Clone(c.names), func(name string) bool {
-		name = layout.WithoutCloneMark(name)
-		return name != layout.WithoutCloneMark(latest) && name != layout.WithoutCloneMark(requested)
-	})
-}
-
-// workspaceOf returns the absolute path of the workspace that has last used the image called name. The
-// records of earlier releases do not say, so for those it is the directory above the images.
-func (c recordedCell) workspaceOf(images, name string) string {
-	path := cmp.Or(strings.TrimSuffix(readText(c.file(name, layout.WorkspaceSuffix)), "\n"), "..")
-	return filepath.Join(render.WithoutLinks(images), path)
-}
-
-// isWorkspace reports whether path, a result of workspaceOf, still is a workspace.
-func isWorkspace(path string) bool {
-	if !relpath.IsDir(path) {
-		return exists(path)
-	}
-	return exists(filepath.Join(path, layout.Workspace)) || exists(filepath.Join(path, layout.Image))
 }

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"tailor/internal/ic"
-	"tailor/internal/layout"
+	"tailor/internal/records"
 	"tailor/internal/subprocess"
 	"tailor/render/internal/calls"
 )
@@ -23,7 +23,7 @@ func (b *builder) logOf(i int) string {
 
 // logFile returns the path of the build log of slug: in logs if that is set, and otherwise below images.
 func logFile(images, logs, slug string) string {
-	return filepath.Join(cmp.Or(logs, filepath.Join(images, layout.BuildLogs)), slug+".log")
+	return filepath.Join(cmp.Or(logs, records.Dir(images).Logs()), slug+".log")
 }
 
 // debugLogBeside returns the path of the debug log that belongs to a log.
@@ -40,7 +40,7 @@ func (b *builder) debugLogTarget(i int) string {
 	if dir, err := os.Lstat(filepath.Dir(b.logOf(i))); b.Logs == "" && err == nil && dir.IsDir() {
 		return debugLogBeside(b.logOf(i))
 	}
-	return filepath.Join(filepath.Dir(calls.RecordOf(b.list, c)), "debug.log")
+	return b.images().Cell(c.Slug).DebugLog()
 }
 
 // finishLogs removes the colors from the logs of the build with index i, which has ended, and puts the debug log beside

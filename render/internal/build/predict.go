@@ -3,10 +3,8 @@ package build
 import (
 	"context"
 	"os"
-	"os/exec"
 	"runtime"
 	"slices"
-	"strings"
 
 	"tailor/internal/work"
 	"tailor/render/internal/calls"
@@ -27,7 +25,7 @@ func (b *builder) predict(ctx context.Context) {
 		defer remove()
 		how.Scratch = scratch
 	}
-	statuses := make([]string, len(b.list.Calls))
+	statuses := make([]calls.Status, len(b.list.Calls))
 	_ = work.Each(ctx, "checking images", len(b.list.Calls), runtime.GOMAXPROCS(0), func(_, i int) { // Run checks ctx.Err
 		if calls.CloneOf(b.list.Calls[i]) == "" {
 			statuses[i] = b.status(ctx, b.list.Calls[i], how)
@@ -57,33 +55,39 @@ func makeScratchDir() (dir string, remove func()) {
 }
 
 // status returns the answer of the script for c. An image that an installed Image Customizer has built remains current
-// on a machine where tailor would have to use a container instead.
-func (b *builder) status(ctx context.Context, c calls.Call, how calls.Invocation) string {
+// on a machine where tailor would have to use a container instead, unless the workspace has named another one since.
+func (b *builder) status(ctx context.Context, c calls.Call, how calls.Invocation) calls.Status {
 	status := b.askScript(ctx, c, how)
-	if installed, ok := calls.Installed(c); ok && status != calls.StatusCurrent && exists(c.Output) &&
-		b.askScript(ctx, installed, how) == calls.StatusCurrent {
-		return calls.StatusCurrent
+	installed, isFallback := calls.Installed(c)
+	if !isFallback || status.Keyword == calls.StatusCurrent || !exists(c.Output) ||
+		b.askScript(ctx, installed, how).Keyword != calls.StatusCurrent {
+		return status
 	}
-	return status
+	cell, name := calls.RecordsOf(c)
+	then, isKnown := cell.Parts(name)
+	if named := calls.InputsOf(c).Container.Image; named != "" && (!isKnown || named != then.Container) {
+		return calls.Status{Reason: "the container changed"}
+	}
+	return calls.Status{Keyword: calls.StatusCurrent}
 }
 
-func (b *builder) askScript(ctx context.Context, c calls.Call, how calls.Invocation) string {
-	out, _ := exec.CommandContext(ctx, "sh", calls.ShellArgs(b.list, c, how)...).Output() // a build shows the error
-	return strings.TrimSuffix(string(out), "\n")
+func (b *builder) askScript(ctx context.Context, c calls.Call, how calls.Invocation) calls.Status {
+	out, _ := b.scriptCommand(ctx, c, how).Output() // a build shows the error
+	return calls.ParseStatus(string(out))
 }
 
 // setPrediction sets the state of the call with index i from status, the answer of the script. An image is only current
 // if its parents stay as they are, because no two builds give the same bytes.
-func (b *builder) setPrediction(i int, status string) {
+func (b *builder) setPrediction(i int, status calls.Status) {
 	c := b.list.Calls[i]
 	r := &b.results[i]
-	isUsable := status == calls.StatusCurrent || status == calls.StatusRestore
+	isUsable := status.Keyword == calls.StatusCurrent || status.Keyword == calls.StatusRestore
 	switch parent := b.parentIn(c, Outdated); {
 	case isUsable && parent != "":
 		r.Reason = parentReason(parent)
-	case status == calls.StatusRestore:
+	case status.Keyword == calls.StatusRestore:
 		r.State = Restorable
-	case status == calls.StatusCurrent:
+	case status.Keyword == calls.StatusCurrent:
 		r.State = Current
 		r.Size, _ = imageSize(c.Output)
 	default:

@@ -15,7 +15,7 @@ import (
 
 	"tailor/internal/diag"
 	"tailor/internal/ic"
-	"tailor/internal/layout"
+	"tailor/internal/records"
 	"tailor/internal/relpath"
 	"tailor/internal/shell"
 	"tailor/internal/source"
@@ -103,7 +103,7 @@ func (b *builder) missingProgramError(message string) diag.Diagnostic {
 // directory gets a .gitignore that ignores everything.
 func (b *builder) makeDirectories() bool {
 	_, statErr := os.Lstat(b.Images)
-	for _, dir := range []string{b.Images, filepath.Dir(b.logOf(0)), filepath.Join(b.Images, layout.BuildRecords)} {
+	for _, dir := range []string{b.Images, filepath.Dir(b.logOf(0)), b.images().Records()} {
 		flag := "--images-dir"
 		if dir == filepath.Clean(b.Logs) && dir != b.Images {
 			flag = "--log-dir"
@@ -115,7 +115,7 @@ func (b *builder) makeDirectories() bool {
 		}
 	}
 	if statErr != nil {
-		_ = os.WriteFile(filepath.Join(b.Images, ".gitignore"), []byte(layout.IgnoreAll), 0o666) //nolint:gosec // umask
+		_ = os.WriteFile(filepath.Join(b.Images, ".gitignore"), []byte(records.IgnoreAll), 0o666) //nolint:gosec // umask
 	}
 	return true
 }
@@ -123,14 +123,14 @@ func (b *builder) makeDirectories() bool {
 // checkWritable reports the first log or record of the coming builds that the user cannot write, and returns false in
 // that case. The usual cause is an earlier `sudo tailor build` or `sudo make`.
 func (b *builder) checkWritable() bool {
-	records := filepath.Join(b.Images, layout.BuildRecords)
+	images := b.images()
 	for i, c := range b.list.Calls {
 		if b.results[i].State == Current {
 			continue
 		}
 		log := b.logOf(i)
-		cell := filepath.Dir(calls.RecordOf(b.list, c))
-		for _, name := range []string{log, filepath.Dir(log), records, filepath.Dir(cell), cell} {
+		cell := images.Cell(c.Slug).Dir()
+		for _, name := range []string{log, filepath.Dir(log), images.Records(), images.CellDirs(), cell} {
 			if err := unix.Access(name, unix.W_OK); err != nil && !errors.Is(err, fs.ErrNotExist) {
 				b.report.Add(b.writeError(name, err))
 				return false
@@ -154,7 +154,7 @@ func (b *builder) writeError(name string, err error) diag.Diagnostic {
 // pathsToOwn returns what must belong to the user before name can be written: the logs and the records, if name is
 // among them. The build directories are left out, because something may be mounted there.
 func (b *builder) pathsToOwn(name string) []string {
-	dirs := []string{filepath.Join(b.Images, layout.BuildLogs), filepath.Join(b.Images, layout.BuildRecords)}
+	dirs := []string{b.images().Logs(), b.images().Records()}
 	dirs = slices.DeleteFunc(dirs, func(dir string) bool { return !relpath.IsDir(dir) })
 	if slices.ContainsFunc(dirs, func(dir string) bool { return relpath.IsWithin(name, dir) }) {
 		return dirs

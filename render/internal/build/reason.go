@@ -3,53 +3,38 @@ package build
 import (
 	"cmp"
 	"encoding/json"
-	"io"
 	"maps"
-	"os"
 	"slices"
 
 	"tailor/internal/diag"
-	"tailor/internal/layout"
 	"tailor/render/internal/calls"
 )
 
 // The script knows only that a digest has changed. To say what is behind that, tailor keeps the parts of the digest in
-// a file beside the record. The file decides nothing: without it, only the reason is less precise.
-
-func (b *builder) partsFile(c calls.Call) string { return b.besideRecord(c, layout.PartsSuffix) }
+// a file beside the record. Without it, the reason is less precise.
 
 // saveParts stores the parts of the digest of c, whose image is up to date, unless they are stored already.
-func (b *builder) saveParts(c calls.Call) {
-	name := b.partsFile(c)
-	if hasPrefix(name, `{"digest":"`+c.Digest) {
+// isBuilt says that this run has built the image.
+func (b *builder) saveParts(c calls.Call, isBuilt bool) {
+	cell, name := calls.RecordsOf(c)
+	if !isBuilt && cell.HasParts(name, c.Digest) {
 		return
 	}
-	if text, err := json.Marshal(calls.PartsOf(c)); err == nil {
-		store(name, string(text)+"\n")
+	parts := calls.PartsOf(c)
+	if isBuilt {
+		parts.Container = calls.InputsOf(c).Container.Image
 	}
-}
-
-// hasPrefix reports whether the file name starts with prefix.
-func hasPrefix(name, prefix string) bool {
-	file, err := os.Open(name)
-	if err != nil {
-		return false
+	if text, err := json.Marshal(parts); err == nil {
+		store(cell.PartsFile(name), string(text)+"\n")
 	}
-	defer file.Close()
-	start := make([]byte, len(prefix))
-	_, err = io.ReadFull(file, start)
-	return err == nil && string(start) == prefix
 }
 
 // explain returns the reason to build c. status is the answer of the script, which is made more precise if possible.
-func (b *builder) explain(c calls.Call, status string) string {
-	if status != calls.StatusOtherDigest {
-		return diag.Clean(cmp.Or(status, "the check failed"))
-	}
-	var then calls.DigestParts
-	text, _ := os.ReadFile(b.partsFile(c))
-	if json.Unmarshal(text, &then) != nil || !hasPrefix(calls.RecordOf(b.list, c), then.Digest+" ") {
-		return status // make or ninja has built the image
+func (b *builder) explain(c calls.Call, status calls.Status) string {
+	cell, name := calls.RecordsOf(c)
+	then, isKnown := cell.Parts(name) // not if make or ninja has built the image
+	if status.Keyword != calls.StatusOtherDigest || !isKnown {
+		return diag.Clean(cmp.Or(status.Reason, "the check failed"))
 	}
 	now := calls.PartsOf(c)
 	files := differingKeys(then.Files, now.Files)

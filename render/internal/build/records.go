@@ -5,19 +5,14 @@ import (
 	"context"
 	"os"
 	"path/filepath"
-	"strings"
 
 	"tailor/internal/dirlock"
-	"tailor/internal/layout"
-	"tailor/render/internal/calls"
+	"tailor/internal/records"
 )
 
 // This file has what `tailor build` itself keeps among the records of the script.
 
-// besideRecord returns the path of the file that has the name of the record of c, but ends in suffix.
-func (b *builder) besideRecord(c calls.Call, suffix string) string {
-	return strings.TrimSuffix(calls.RecordOf(b.list, c), layout.RecordSuffix) + suffix
-}
+func (o Options) images() records.Dir { return records.Dir(o.Images) }
 
 // store replaces a file among the records in one step, if it can. No build depends on such a file.
 func store(name, text string) {
@@ -42,15 +37,10 @@ func exists(name string) bool {
 	return err == nil
 }
 
-// cleanLock returns the path of the lock that keeps builds and `tailor clean` apart.
-func cleanLock(images string) string {
-	return filepath.Join(images, layout.BuildRecords, layout.CleanLock)
-}
-
 // lockImages keeps `tailor clean` waiting until unlockImages, if there are records yet. Each script does so too, but an
 // image must also remain until its children are built.
 func (b *builder) lockImages(ctx context.Context) {
-	if name := cleanLock(b.Images); b.unlock == nil && !b.DryRun && exists(filepath.Dir(name)) {
+	if name := b.images().CleanLock(); b.unlock == nil && !b.DryRun && exists(filepath.Dir(name)) {
 		b.unlock = dirlock.Hold(ctx, name, true, func() { b.Notify("waiting for `tailor clean`") })
 	}
 }

@@ -5,9 +5,7 @@ import (
 	"path"
 	"strings"
 
-	"tailor/internal/diag"
 	"tailor/internal/ic"
-	"tailor/internal/layout"
 	"tailor/internal/relpath"
 	"tailor/internal/yamltree"
 	"tailor/matrix"
@@ -18,13 +16,17 @@ const baseHelp = "write `base:` with one of `path: FILE`, `ref: NAME`, `image: N
 	"`oci: { uri: REGISTRY/NAME:TAG }` and `azureLinux: { variant: minimal-os, version: \"3.0\" }`; " +
 	"the last two also need `previewFeatures: [input-image-oci]` in `config`"
 
-// addBaseFlags adds the flags for the base image. A flag after `--` takes precedence over `base`, and `base` over
-// `input.image` in the config.
+// addBaseFlags adds the flags for the base image.
 func (c *callBuilder) addBaseFlags() {
-	n := cmp.Or(getNonNull(c.Base, "path"), getNonNull(c.Base, "ref"), getNonNull(c.Base, "oci"),
-		getNonNull(c.Base, "azureLinux"), getNonNull(c.Base, "image"), getNonNull(c.Base, "cell"))
+	var n *yamltree.Node
+	for _, key := range []string{"path", "ref", "oci", "azureLinux", "image", "cell"} {
+		n = cmp.Or(n, yamltree.NonNull(c.Base, key))
+	}
 	base := c.Cell.ResolvedBase()
+	c.call.base = c.finder.BaseOf(c.call.config, c.chain, c.extraFlags)
+	c.baseAt = c.call.base.At
 	file := c.findExtraFlag(ic.FlagImageFile)
+	image := c.findExtraFlag(ic.FlagImage)
 	switch {
 	case !c.op.Accepts(ic.FlagImageFile):
 		if n != nil {
@@ -32,15 +34,13 @@ func (c *callBuilder) addBaseFlags() {
 				"remove `base`, or remove `operation` to customize that base")
 		}
 	case file != nil:
-		c.setBase(flagInput(baseInput, file.value), file.at)
-		c.bases.add(file.value, c.Cell.Arch, &yamltree.Node{Span: file.at.Span})
-	case c.findExtraFlag(ic.FlagImage) != nil:
-		c.addImageCache(yamltree.NewString(c.findExtraFlag(ic.FlagImage).value, yamltree.Plain,
-			c.findExtraFlag(ic.FlagImage).at.Span))
+		c.bases.add(file.Value, c.Cell.Arch, file.At)
+	case image != nil:
+		c.addImageCache(yamltree.NewString(image.Value, yamltree.Plain, image.At.Span))
 	case c.parent != nil:
-		c.addParentBase()
+		c.addFlag(ic.FlagImageFile, c.uncompressedBase(c.call.base.Path))
 	case base.Path != "":
-		c.addBaseFile(base.Path, n)
+		c.addBaseFile()
 	case base.Image != "":
 		c.addRegistryBase(base.Image, n)
 	case n != nil && n == c.Base.Get("image"): // the bundle has reported why it has no cell
@@ -56,12 +56,12 @@ func (c *callBuilder) addBaseFlags() {
 
 // checkIgnoredBaseKeys warns of an `output` without an `image`, and of an `arch` that has no effect beside one.
 func (c *callBuilder) checkIgnoredBaseKeys() {
-	hasImage := getNonNull(c.Base, "image") != nil
-	if n := getNonNull(c.Base, "output"); n != nil && !hasImage {
+	hasImage := yamltree.NonNull(c.Base, "image") != nil
+	if n := yamltree.NonNull(c.Base, "output"); n != nil && !hasImage {
 		c.warn(render.CodeIgnoredKey, labelOf(n), "tailor ignores the key `output`, because the base has no `image`",
 			"remove it; the formats to build belong under `outputs`, beside `base`")
 	}
-	if n := getNonNull(c.Base, "arch"); n != nil && hasImage && n.Value != c.Cell.Arch {
+	if n := yamltree.NonNull(c.Base, "arch"); n != nil && hasImage && n.Value != c.Cell.Arch {
 		c.warn(render.CodeIgnoredKey, labelOf(n), "tailor ignores the key `arch` beside `image`",
 			"remove it, and set the architecture with the axis `arch` of `"+c.Cell.Image.Name+"`")
 	}
@@ -70,16 +70,16 @@ func (c *callBuilder) checkIgnoredBaseKeys() {
 // checkOverriddenInput warns if `input.image` in the config names a different base image than n, the value in `base`.
 // That one is passed as a flag, which overrides the config.
 func (c *callBuilder) checkOverriddenInput(n *yamltree.Node) {
-	for _, config := range c.chain.configs {
-		file := ic.FieldInputFile.In(config.root)
-		uri := getNonNull(ic.FieldInputOCI.In(config.root), "uri")
-		release := ic.FieldInputAzureLinux.In(config.root)
+	for _, config := range c.chain.Configs {
+		file := ic.FieldInputFile.In(config.Root)
+		uri := yamltree.NonNull(ic.FieldInputOCI.In(config.Root), "uri")
+		release := ic.FieldInputAzureLinux.In(config.Root)
 		var named render.ResolvedBase
-		variant := getNonNull(release, "variant")
-		version := getNonNull(release, "version")
+		variant := yamltree.NonNull(release, "variant")
+		version := yamltree.NonNull(release, "version")
 		switch {
 		case file != nil && file.Value != "":
-			named.Path = relpath.Resolve(config.dir, file.Value)
+			named.Path = relpath.Resolve(config.Dir, file.Value)
 		case uri != nil:
 			named.Image = ic.OCIImage(uri.Value)
 		case variant != nil && version != nil:
@@ -99,50 +99,30 @@ func (c *callBuilder) checkOverriddenInput(n *yamltree.Node) {
 	}
 }
 
-// getNonNull returns the value of key in the map n, or nil if it is missing or null.
-func getNonNull(n *yamltree.Node, key string) *yamltree.Node {
-	if n = n.Get(key); n.IsNull() {
-		return nil
-	}
-	return n
-}
-
 // addBaseFromConfig adds the flags for the base image that `input.image` in the config names. A file is also passed as
 // a flag, so that the call does not depend on a link in the output directory.
 func (c *callBuilder) addBaseFromConfig() {
-	for _, config := range c.chain.configs {
-		if n := ic.FieldInputFile.In(config.root); n != nil && n.Value != "" {
-			c.addBaseFile(relpath.Resolve(config.dir, n.Value), n)
-			return
-		}
-		if cmp.Or(ic.FieldInputOCI.In(config.root), ic.FieldInputAzureLinux.In(config.root)) != nil {
-			c.addImageCache(ic.FieldInputOCI.In(config.root).Get("uri"), ic.FieldInputAzureLinux.In(config.root))
-			c.checkPlatform(ic.FieldInputPlatform.In(config.root))
-			return
-		}
-	}
-	if c.chain.incomplete {
+	switch root := c.chain.WithInputImage().Root; {
+	case c.call.base.Path != "":
+		c.addBaseFile()
+	case root != nil:
+		c.addImageCache(ic.FieldInputOCI.In(root).Get("uri"), ic.FieldInputAzureLinux.In(root))
+		c.checkPlatform(ic.FieldInputPlatform.In(root))
+	case c.chain.Incomplete:
 		c.addImageCache() // a base config may name a registry
 		c.call.pullsHostArch = false
-	} else {
+	default:
 		c.reportMissing(ic.CodeNoBase, labelOf(cmp.Or(c.Base, c.Cell.Image.Node().Get("name"))), "the cell has no base",
 			baseHelp)
 	}
 }
 
-// addBaseFile makes the file name the base image. name is relative to the workspace root, and n is the value that names
-// it.
-func (c *callBuilder) addBaseFile(name string, n *yamltree.Node) {
-	c.bases.add(name, c.Cell.Arch, n)
-	c.setBase(input{baseInput, name, c.checkedArgPath(name, n)}, labelOf(n))
-	c.addFlag(ic.FlagImageFile, c.call.base.path)
-}
-
-// setBase makes a file the base image. at is the value that names it.
-func (c *callBuilder) setBase(base input, at diag.Label) {
-	c.call.base = base
-	c.baseAt = at
-	c.need(need{input: base, what: "the base image", at: at, isRequired: true})
+// addBaseFile adds the flag for a base image file that the workspace names.
+func (c *callBuilder) addBaseFile() {
+	base := c.call.base
+	c.bases.add(base.Name, c.Cell.Arch, base.At)
+	c.checkArgPath(base.Name, base.At)
+	c.addFlag(ic.FlagImageFile, base.Path)
 }
 
 // addRegistryBase makes image, a reference to a registry, the base image. n is the value that names it.
@@ -160,20 +140,14 @@ func (c *callBuilder) addRegistryBase(image string, n *yamltree.Node) {
 	}
 }
 
-// addParentBase makes the image of c.parent the base image.
-func (c *callBuilder) addParentBase() {
-	c.setBase(input{parentInput, c.parent.Output.Slug, c.imagePath(c.parent.Output)}, c.parent.At)
-	c.addFlag(ic.FlagImageFile, c.uncompressedBase(c.call.base.path))
-}
-
 // addImageCache adds the cache directory for a base image from a registry. names are the values that identify the base
 // image, and may be nil; their hash becomes the downloadID.
 func (c *callBuilder) addImageCache(names ...*yamltree.Node) {
-	c.call.cache = argPath(c.options.Images, layout.BaseCache)
+	c.call.cache = c.options.images().BaseCache()
 	c.call.pullsHostArch = true
 	c.addFlag(ic.FlagImageCache, c.call.cache)
 	if userFlag := c.findExtraFlag(ic.FlagImageCache); userFlag != nil {
-		c.call.cache = argPath(userFlag.value)
+		c.call.cache = relpath.Arg(userFlag.Value)
 	}
 	id := []byte(c.Cell.Arch)
 	for _, n := range names {

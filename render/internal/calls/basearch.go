@@ -5,7 +5,6 @@ import (
 	"sync"
 
 	"tailor/internal/diag"
-	"tailor/internal/yamltree"
 	"tailor/matrix"
 	"tailor/render"
 )
@@ -23,9 +22,9 @@ type baseUse struct {
 	at     diag.Label // the first place in the sources where a selected cell names the file
 }
 
-// add records that a cell for arch uses the base image file name. n is the value that names the file, or nil for a cell
-// that is not selected. It is safe for concurrent use.
-func (b *baseArchChecker) add(name, arch string, n *yamltree.Node) {
+// add records that a cell for arch uses the base image file name. at is the value that names the file, or zero for a
+// cell that is not selected. It is safe for concurrent use.
+func (b *baseArchChecker) add(name, arch string, at diag.Label) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	name = path.Clean(name)
@@ -35,8 +34,8 @@ func (b *baseArchChecker) add(name, arch string, n *yamltree.Node) {
 		b.byPath[name] = use
 	}
 	use.arches[arch] = true
-	if n != nil && (use.at.Span.IsZero() || labelOf(n).Span.Compare(use.at.Span) < 0) {
-		use.at = labelOf(n)
+	if !at.Span.IsZero() && (use.at.Span.IsZero() || at.Span.Compare(use.at.Span) < 0) {
+		use.at = at
 	}
 }
 
@@ -49,7 +48,7 @@ func (b *baseArchChecker) check(plan *render.Plan, report *diag.Report) {
 		}
 		for _, c := range plan.AllCells(img) {
 			if name := c.ResolvedBase().Path; name != "" && c.Arch != "" {
-				b.add(name, c.Arch, nil)
+				b.add(name, c.Arch, diag.Label{})
 			}
 		}
 	}

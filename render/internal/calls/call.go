@@ -8,11 +8,11 @@ import (
 
 	"tailor/internal/diag"
 	"tailor/internal/ic"
-	"tailor/internal/layout"
 	"tailor/internal/relpath"
 	"tailor/internal/shell"
 	"tailor/render"
 	"tailor/render/bundle"
+	"tailor/render/internal/inputs"
 )
 
 // compressionKey is the key in an entry of `outputs` that sets [ic.FlagCompression].
@@ -33,9 +33,9 @@ type callBuilder struct {
 	draft
 
 	op         *ic.Operation // the subcommand of Image Customizer
-	chain      configChain
+	chain      inputs.Chain
 	parent     *bundle.Parent // the cell whose image is the base image, or nil
-	extraFlags []extraFlag    // those of `extraParams`, and the flags after `--` that apply to this call
+	extraFlags []inputs.Flag  // those of `extraParams`, and the flags after `--` that apply to this call
 }
 
 // addAndCheckFlags adds the flags that follow from the settings of the cell, and checks them and the config. It is the
@@ -55,33 +55,32 @@ func (c *callBuilder) addAndCheckFlags() {
 }
 
 // completeCall runs the checks that only a real call needs, and fills in the files, the output and the final arguments.
-func (c *callBuilder) completeCall(config *bundle.Config) {
+func (c *callBuilder) completeCall() {
+	config := c.call.config
 	c.checkOutputOptions()
 	c.checkOutputPath()
 	c.checkSigning()
 	c.checkOutputArtifacts()
 	c.checkRunner()
-	c.addBundleFiles(config)
-	c.addFlagFiles()
-	c.addRPMInputs()
+	c.addInputs()
+	c.addParents()
 	c.addSideDirs()
 	call := &c.call
 	call.Arch = c.Cell.Arch
 	call.Digest = config.Digest
-	call.Output = c.imagePath(c.ownOutput())
+	call.Output = c.finder.ImagePath(c.ownOutput())
 	call.isDir = ic.Extension(c.Output.Format) == ""
-	call.config = config
 	call.userFlags = c.extraFlags
 	c.checkPacksItself()
 	if c.op.Accepts(ic.FlagConfig) {
-		call.configPath = argPath(c.options.Configs, config.Path)
+		call.configPath = relpath.Arg(c.options.Configs, config.Path)
 	}
-	c.addStaging(config)
+	c.addStaging()
 	c.addZstd()
 	call.isVersioned = c.Output.ImageName != "" || c.Cell.Overrides() != nil
-	buildDir := argPath(c.options.Images, layout.BuildDirs, call.Slug)
+	buildDir := call.cell.BuildDir()
 	if c.program.engine == "" {
-		effective := strings.ReplaceAll(c.program.effective, c.root, ".") // a workspace may move
+		effective := strings.ReplaceAll(c.program.effective, c.finder.Root, ".") // a workspace may move
 		c.call = c.withArgs(c.options.Program, effective, buildDir)
 		return
 	}
@@ -107,17 +106,13 @@ func (c *callBuilder) withArgs(program, effective, buildDir string) Call {
 	}
 	var flags, effectiveFlags []string
 	for _, f := range c.extraFlags {
-		flags = append(flags, f.words...)
-		effectiveFlags = append(effectiveFlags, f.effectiveWords()...)
+		flags = append(flags, f.Words...)
+		effectiveFlags = append(effectiveFlags, effectiveWords(f)...)
 	}
 	output := []string{ic.FlagFormat, c.Output.Format, ic.FlagOutput, call.outputArg()}
 	call.Args = slices.Concat(args, call.Args, output, flags)
-	if call.stagedConfig != "" { // without staging, earlier releases may have built it from other files
-		effective += " (staged)"
-		program += " (staged)"
-	}
-	call.hash = callHash(effective, effectiveFlags)
-	call.oldHash = callHash(program, flags)
+	call.hash = callHash(effective+call.stagingMark, effectiveFlags)
+	call.oldHash = callHash(program+call.stagingMark, flags)
 	return call
 }
 
@@ -149,7 +144,8 @@ func (c *callBuilder) addRPMSources() {
 		case strings.Contains(n.Value, "://"), !ic.IsRepoFile(name) && c.isRegular(name):
 			c.reportUnbuildable(ic.CodeArgument, labelOf(n), "`"+n.Value+"` cannot be an RPM source", help)
 		default:
-			c.addFlag(ic.FlagRPMSource, ic.RPMSourceValue(c.checkedArgPath(name, n)))
+			c.checkArgPath(name, labelOf(n))
+			c.addFlag(ic.FlagRPMSource, ic.RPMSourceValue(c.finder.FromRoot(name)))
 		}
 	}
 }

@@ -21,9 +21,11 @@ import (
 	"tailor/internal/diag"
 	"tailor/internal/ic"
 	"tailor/internal/layout"
+	"tailor/internal/records"
 	"tailor/internal/work"
 	"tailor/render"
 	"tailor/render/bundle"
+	"tailor/render/internal/inputs"
 )
 
 // Options say what the calls look like. [tailor/render/engine.CommandOptions] describes the fields.
@@ -32,6 +34,8 @@ type Options struct {
 	Extra                            []render.Arg
 	Arch                             string
 }
+
+func (o Options) images() records.Dir { return records.Dir(o.Images) }
 
 // Call is the invocation of Image Customizer that builds one output of a cell. Its paths are relative to the current
 // directory.
@@ -56,14 +60,15 @@ type Call struct {
 	isInstalled bool // this is such a call
 
 	config        *bundle.Config // what the digest was computed from
-	configPath    string         // the rendered config, or "" for a conversion
-	userFlags     []extraFlag    // those after `--`, and those of the cell
-	clone         string         // see [CloneOf]
-	orderOnly     []string       // those of Parents that it only waits for
-	pullsHostArch bool           // a registry picks the base image by the architecture of the machine that pulls
-	isDir         bool           // Output is a directory
-	hash          string         // of the program and the user's flags, without those that do not change the image
-	oldHash       string         // of all of them, as old records have it
+	cell          records.Cell
+	configPath    string        // the rendered config, or "" for a conversion
+	userFlags     []inputs.Flag // those after `--`, and those of the cell
+	clone         string        // see [CloneOf]
+	orderOnly     []string      // those of Parents that it only waits for
+	pullsHostArch bool          // a registry picks the base image by the architecture of the machine that pulls
+	isDir         bool          // Output is a directory
+	hash          string        // of the program and the user's flags, without those that do not change the image
+	oldHash       string        // of all of them, as old records have it
 	// isVersioned is true if the image, or one that is built from it, has an `imageName` or a param from `--set`. Such
 	// an image must not be built from a config that was rendered with other values.
 	isVersioned bool
@@ -76,6 +81,7 @@ type List struct {
 
 	options   Options
 	program   program
+	finder    *inputs.Finder
 	workspace string // see WorkspacePath; relative to the directory of the images
 }
 
@@ -84,10 +90,9 @@ type Planner struct {
 	w          *render.Workspace
 	plan       *render.Plan
 	options    Options
-	program    program     // Options.Program, parsed
-	root       string      // the workspace root, absolute and with symlinks resolved
-	workDir    string      // the current directory, likewise
-	extra      []extraFlag // the flags after `--`, with `${name}`s not yet expanded
+	program    program // Options.Program, parsed
+	finder     *inputs.Finder
+	extra      []inputs.Flag // the flags after `--`, with `${name}`s not yet expanded
 	bases      baseArchChecker
 	hasProgram bool // Options.Program was set, so the default is not used
 	// RefuseUnsigned makes `signing` an error. Otherwise it is a warning.
@@ -117,7 +122,7 @@ func New(w *render.Workspace, plan *render.Plan, o Options) *Planner {
 	given := strings.TrimSpace(o.Program)
 	o.Program = cmp.Or(given, ic.Program)
 	return &Planner{
-		w: w, plan: plan, options: o, root: render.WithoutLinks(w.Dir()), workDir: render.WithoutLinks("."),
+		w: w, plan: plan, options: o, finder: inputs.NewFinder(w, o.Configs, o.Images),
 		extra: parseExtraFlags(o.Extra), selected: map[string]bool{}, hasProgram: given != "",
 		program: parseProgram(o.Program),
 		bases:   baseArchChecker{byPath: map[string]*baseUse{}},
@@ -164,9 +169,12 @@ func (p *Planner) addDraft(config *bundle.Config) {
 	c := p.newCallBuilder(config)
 	c.addAndCheckFlags()
 	if !p.checkOnly {
-		c.completeCall(config)
+		c.completeCall()
 	} else if len(c.problems)+len(c.sideOutputs) == 0 {
 		return
+	}
+	if p.checkOnly {
+		c.call.config = nil // frees its tree
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -175,8 +183,10 @@ func (p *Planner) addDraft(config *bundle.Config) {
 
 func (p *Planner) newCallBuilder(config *bundle.Config) callBuilder {
 	r := config.Rendering
-	c := callBuilder{Planner: p, Rendering: r, op: ic.OperationNamed(r.Cell.Image.Operation), chain: newConfigChain(r)}
-	c.chain.addBaseConfigs(config.BaseConfigs(), p.w.Settings.BundleRoot)
+	c := callBuilder{Planner: p, Rendering: r, op: ic.OperationNamed(r.Cell.Image.Operation)}
+	c.chain = inputs.NewChain(p.w, config)
+	c.call.config = config
+	c.call.cell = p.options.images().Cell(r.Output.Slug)
 	if len(config.Parents) > 0 && config.Parents[0].IsBase {
 		c.parent = &config.Parents[0]
 	}
@@ -224,8 +234,8 @@ func (p *Planner) List(b *bundle.Bundle, report *diag.Report) *List {
 	report.Add(p.checkSubstitutions()...)
 	report.Add(p.checkUnsupportedKeys()...)
 	p.checkDirectoryOutputs(drafts, b, report)
-	list := &List{Calls: make([]Call, len(drafts)), options: p.options, program: p.program}
-	list.workspace, _ = filepath.Rel(p.realPath(p.options.Images), WorkspacePath(p.w)) // both are absolute
+	list := &List{Calls: make([]Call, len(drafts)), options: p.options, program: p.program, finder: p.finder}
+	list.workspace, _ = filepath.Rel(p.finder.RealPath(p.options.Images), WorkspacePath(p.w)) // both are absolute
 	for i, d := range drafts {
 		list.Calls[i] = d.call
 	}
@@ -237,6 +247,6 @@ func (p *Planner) List(b *bundle.Bundle, report *diag.Report) *List {
 	if report.HasErrors() {
 		return nil
 	}
-	assignLocks(list.Calls, p.root)
+	assignLocks(list.Calls, p.finder.Root)
 	return list
 }

@@ -47,7 +47,7 @@ func (c *callBuilder) reportUnbuildable(code diag.Code, at diag.Label, message, 
 // operationLabel returns a label that points at the `operation` of the image, or else at its name.
 func (c *callBuilder) operationLabel() diag.Label {
 	image := c.Cell.Image.Node()
-	return labelOf(cmp.Or(getNonNull(image, "operation"), image.Get("name")))
+	return labelOf(cmp.Or(yamltree.NonNull(image, "operation"), image.Get("name")))
 }
 
 // checkFormat checks the format against the operation, the base and the config.
@@ -65,13 +65,13 @@ func (c *callBuilder) checkFormat() {
 	}
 	if c.op.Name != ic.Customize {
 		requireFormat(c.op.Formats, "`operation: "+c.op.Name+"`", c.operationLabel())
-	} else if ic.IsISO(c.call.base.path) {
+	} else if ic.IsISO(c.call.base.Path) {
 		requireFormat(ic.LiveFormats, "an ISO base", c.baseAt)
 	}
-	if n := c.chain.get(ic.FieldRemovePackageManager); n != nil && strings.EqualFold(n.Value, "true") {
+	if n := c.chain.Get(ic.FieldRemovePackageManager); n != nil && strings.EqualFold(n.Value, "true") {
 		requireFormat(ic.PlainDiskFormats, "a config with `"+string(ic.FieldRemovePackageManager)+"`", labelOf(n))
 	}
-	if n := c.chain.get(ic.FieldFormat); n != nil && n.Value != format {
+	if n := c.chain.Get(ic.FieldFormat); n != nil && n.Value != format {
 		c.warn(ic.CodeOtherFormat, labelOf(n), "the config asks for `"+n.Value+"`, but the cell is built as `"+format+"`",
 			"write `outputs: { $replace: [{ format: "+n.Value+" }] }` next to `config`, or remove this `format`")
 	}
@@ -101,14 +101,14 @@ func (c *callBuilder) checkFlags() {
 		}
 	}
 	for _, f := range c.extraFlags {
-		if c.op.Rejects(f.name) {
+		if c.op.Rejects(f.Name) {
 			help := "remove it"
-			if f.at.Span.IsCommandLine() {
+			if f.At.Span.IsCommandLine() {
 				help += ", since no image in the workspace accepts it"
 			}
-			c.reportUnbuildable(ic.CodeArgument, f.at, "`operation: "+c.op.Name+"` does not accept `"+f.name+"`", help)
-		} else if !slices.Contains(c.op.Required, f.name) {
-			c.checkFlagPreview(f.name, c.operationLabel())
+			c.reportUnbuildable(ic.CodeArgument, f.At, "`operation: "+c.op.Name+"` does not accept `"+f.Name+"`", help)
+		} else if !slices.Contains(c.op.Required, f.Name) {
+			c.checkFlagPreview(f.Name, c.operationLabel())
 		}
 	}
 }
@@ -132,7 +132,7 @@ func (c *callBuilder) previewFor(flag string) string {
 
 // checkPreview reports that subject needs a preview feature, if the config does not enable it.
 func (c *callBuilder) checkPreview(preview, subject string, at diag.Label) {
-	if c.chain.lacksPreview(preview) {
+	if c.chain.LacksPreview(preview) {
 		c.reportUnbuildable(ic.CodePreview, at,
 			subject+" needs the preview feature `"+preview+"`", previewHelp(preview))
 	}

@@ -5,7 +5,6 @@ import (
 	"runtime"
 	"strings"
 
-	"tailor/internal/layout"
 	"tailor/internal/shell"
 	"tailor/render"
 )
@@ -28,7 +27,7 @@ func (l *List) chownCommand(c Call) (command string, owned []string) {
 	if c.isDir || c.uncompressed != "" {
 		owned = append(owned, c.outputArg())
 	}
-	if c.cache == argPath(l.options.Images, layout.BaseCache) {
+	if c.cache == l.options.images().BaseCache() {
 		owned = append(owned, c.cache)
 	}
 	return "sudo -n chown " + chownArgs, owned

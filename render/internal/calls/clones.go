@@ -6,7 +6,7 @@ import (
 	"strconv"
 
 	"tailor/internal/diag"
-	"tailor/internal/layout"
+	"tailor/internal/records"
 	"tailor/render"
 )
 
@@ -45,9 +45,9 @@ func (p *Planner) clonesOf(d *draft, report *diag.Report) []*draft {
 	clones := make([]*draft, p.Clones)
 	for i := range clones {
 		c := p.newCallBuilder(d.call.config)
-		c.call.clone = layout.CloneMark + strconv.Itoa(i)
+		c.call.clone = records.CloneMark + strconv.Itoa(i)
 		c.addAndCheckFlags()
-		c.completeCall(d.call.config)
+		c.completeCall()
 		c.call.Parents = slices.Clone(d.call.Parents) // with an implicit one
 		clones[i] = &c.draft
 	}

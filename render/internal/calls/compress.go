@@ -7,7 +7,9 @@ import (
 
 	"tailor/internal/diag"
 	"tailor/internal/ic"
+	"tailor/internal/relpath"
 	"tailor/internal/source"
+	"tailor/internal/yamltree"
 	"tailor/render/bundle"
 )
 
@@ -18,7 +20,7 @@ const zstdKey = "compression"
 // checkZstdKey reports a `compression` that cannot be followed. The original tailor refuses it, and other workspaces
 // have been built with a warning.
 func (c *callBuilder) checkZstdKey() {
-	n := getNonNull(c.Cell.Options(c.Output), zstdKey)
+	n := yamltree.NonNull(c.Cell.Options(c.Output), zstdKey)
 	if n == nil || c.Output.Zstd {
 		return
 	}
@@ -46,9 +48,9 @@ func (c *callBuilder) addZstd() {
 			"run `zstd --rm` on the output, or build with another format of `tailor commands`")
 		return
 	}
-	c.call.tempDir = c.tempDir()
+	c.call.tempDir = c.call.cell.TempDir()
 	c.call.zstdAt = c.Cell.Options(c.Output).Get(zstdKey).Span
-	c.call.uncompressed = argPath(c.tempDir(), c.Output.Slug+ic.Extension(c.Output.Format))
+	c.call.uncompressed = relpath.Arg(c.call.cell.TempDir(), c.Output.Slug+ic.Extension(c.Output.Format))
 }
 
 // outputArg returns the path to which Image Customizer writes the image.
@@ -64,9 +66,9 @@ func (c *callBuilder) uncompressedBase(image string) string {
 	case c.options.Format == "json":
 		return strings.TrimSuffix(image, ic.ZstdExtension)
 	}
-	c.call.tempDir = c.tempDir()
+	c.call.tempDir = c.call.cell.TempDir()
 	c.call.zstdAt = c.parent.Cell.Options(o).Get(zstdKey).Span
-	plain := argPath(c.tempDir(), o.Slug+ic.Extension(o.Format))
+	plain := relpath.Arg(c.call.cell.TempDir(), o.Slug+ic.Extension(o.Format))
 	c.call.staged = append(c.call.staged, stagedFile{decompress, image, plain})
 	return plain
 }

@@ -15,24 +15,24 @@ func (c *callBuilder) checkConfig() {
 	c.checkOwnPreviews()
 	c.checkStorage()
 	for _, group := range c.op.Needs {
-		if !slices.ContainsFunc(group, func(f ic.Field) bool { return c.chain.get(f) != nil }) && !c.chain.incomplete {
+		if !slices.ContainsFunc(group, func(f ic.Field) bool { return c.chain.Get(f) != nil }) && !c.chain.Incomplete {
 			c.warn(ic.CodeConfig, c.operationLabel(), "`operation: "+c.op.Name+"` needs `"+string(group[0])+"`",
 				"add it to `config`")
 		}
 	}
 	for _, field := range c.op.Refuses {
-		if n := c.chain.get(field); n != nil {
+		if n := c.chain.Get(field); n != nil {
 			c.warn(ic.CodeConfig, labelOf(n), "`operation: "+c.op.Name+"` does not allow `"+string(field)+"`",
 				"move it into a second image, which has this one as its base")
 		}
 	}
 	for _, field := range c.op.Ignores {
-		if n := c.chain.get(field); n != nil {
+		if n := c.chain.Get(field); n != nil {
 			c.warn(ic.CodeIgnored, labelOf(n), "`operation: "+c.op.Name+"` ignores `"+string(field)+"`",
 				"move it into a second image, which has this one as its base")
 		}
 	}
-	if n := c.chain.get(ic.FieldDisks); n != nil && ic.IsISO(c.call.base.path) {
+	if n := c.chain.Get(ic.FieldDisks); n != nil && ic.IsISO(c.call.base.Path) {
 		c.warn(ic.CodeConfig, labelOf(n), "the partitions of an ISO base cannot be changed",
 			"remove `"+string(ic.FieldDisks)+"`, or start from a disk image")
 	}
@@ -61,13 +61,13 @@ func (c *callBuilder) checkOwnPreviews() {
 
 // checkStorage checks that at most one config of the chain describes the storage.
 func (c *callBuilder) checkStorage() {
-	if len(c.chain.configs) == 1 {
+	if len(c.chain.Configs) == 1 {
 		return
 	}
 	var labels []diag.Label
-	for _, config := range c.chain.configs {
+	for _, config := range c.chain.Configs {
 		for _, field := range ic.StorageFields {
-			if n := field.In(config.root); n != nil {
+			if n := field.In(config.Root); n != nil {
 				labels = append(labels, labelOf(n))
 				break
 			}

@@ -1,7 +1,6 @@
 package calls
 
 import (
-	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -9,43 +8,45 @@ import (
 
 	"tailor/internal/ic"
 	"tailor/internal/relpath"
-	"tailor/internal/source"
-	"tailor/internal/view"
-	"tailor/internal/yamltree"
+	"tailor/render/internal/inputs"
 )
 
 // findMounts returns the mounts for all that the call reads and writes, and notes those paths in its container.
 func (c *callBuilder) findMounts() *mounts {
 	box := &c.call.container
-	m := &mounts{workDir: c.workDir}
-	if c.root != "/" {
-		m.add(c.relToWorkDir("."), true)
+	m := &mounts{workDir: c.finder.WorkDir}
+	if c.finder.Root != "/" {
+		m.add(c.finder.FromRoot("."), true)
 	}
 	m.add(c.options.Images, true)
 	c.addContainerOutputs()
 	for _, dir := range box.outputDirs {
 		m.add(dir, true)
 	}
-	var readOnly []input
-	for _, in := range c.containerInputs() {
+	var readOnly []inputs.Input
+	for _, in := range c.call.inputs.Files {
+		// A path in a `.repo` file that this machine lacks is left out, because the container has the keys of Azure Linux.
+		if !in.IsReadInPlace() && (!in.IsIndirect || !exists(in.Path)) {
+			continue
+		}
 		// Image Customizer writes into the tools directory and into directories of RPMs.
-		if !slices.Contains(c.call.sharedDirs, c.realPath(in.path)) {
+		if !slices.Contains(c.call.sharedDirs, c.finder.RealPath(in.Path)) {
 			readOnly = append(readOnly, in)
 			continue
 		}
-		if m.add(in.path, true) {
-			box.inputs = append(box.inputs, in.path)
+		if m.add(in.Path, true) {
+			box.inputs = append(box.inputs, in.Path)
 		}
-		if in.kind != toolsInput {
-			box.owned = append(box.owned, argPath(in.path, ic.RepoData))
+		if in.Kind != inputs.Tools {
+			box.owned = append(box.owned, relpath.Arg(in.Path, ic.RepoData))
 		}
 	}
 	for _, in := range readOnly {
-		if m.add(in.path, false) {
-			box.inputs = append(box.inputs, in.path)
+		if m.add(in.Path, false) {
+			box.inputs = append(box.inputs, in.Path)
 		}
-		if in.kind == fileInput || in.kind == generatedPlain {
-			m.addLinksIn(in.path)
+		if in.Kind == inputs.File || in.Kind == inputs.Generated {
+			m.addLinksIn(in.Path)
 		}
 	}
 	m.add(c.options.Configs, false)
@@ -65,14 +66,14 @@ func (c *callBuilder) addContainerOutputs() {
 	}
 	if c.call.cache != "" {
 		box.outputDirs = append(box.outputDirs, c.call.cache)
-		box.owned = append(box.owned, argPath(c.call.cache, ic.CacheContent))
+		box.owned = append(box.owned, relpath.Arg(c.call.cache, ic.CacheContent))
 	}
 	for _, f := range c.extraFlags {
-		if f.name == ic.FlagBuildDir {
-			box.outputDirs = append(box.outputDirs, argPath(f.value))
-		} else if slices.Contains(ic.LogFileFlags, f.name) && !strings.HasPrefix(f.value, "/dev/") {
-			box.outputDirs = append(box.outputDirs, argPath(filepath.Dir(f.value)))
-			box.owned = append(box.owned, argPath(f.value))
+		if f.Name == ic.FlagBuildDir {
+			box.outputDirs = append(box.outputDirs, relpath.Arg(f.Value))
+		} else if slices.Contains(ic.LogFileFlags, f.Name) && !strings.HasPrefix(f.Value, "/dev/") {
+			box.outputDirs = append(box.outputDirs, relpath.Arg(filepath.Dir(f.Value)))
+			box.owned = append(box.owned, relpath.Arg(f.Value))
 		}
 	}
 }
@@ -80,51 +81,7 @@ func (c *callBuilder) addContainerOutputs() {
 // hasOtherFilesOfRoot reports whether dir may have files that must remain those of root. That is so if it contains the
 // workspace, or if it is outside and belongs to another user, as /tmp does.
 func (c *callBuilder) hasOtherFilesOfRoot(dir string) bool {
-	dir = c.realPath(dir)
+	dir = c.finder.RealPath(dir)
 	owner, exists := relpath.Owner(dir)
-	return relpath.IsWithin(c.root, dir) || exists && owner != os.Geteuid() && !relpath.IsWithin(dir, c.root)
-}
-
-// containerInputs returns the inputs that Image Customizer reads where they are, and not in the output directory. A
-// path in a `.repo` file that this machine lacks is left out, because the container has the keys of Azure Linux.
-func (c *callBuilder) containerInputs() (inputs []input) {
-	for _, n := range c.call.needs {
-		if n.isRequired && n.copyPath == "" {
-			inputs = append(inputs, n.input)
-		}
-	}
-	for _, in := range c.call.repoPaths {
-		if exists(in.path) {
-			inputs = append(inputs, in)
-		}
-	}
-	for _, config := range c.chain.configs {
-		for _, item := range ic.FieldBaseConfigs.In(config.root).List() {
-			if n := getNonNull(item, "path"); n != nil && filepath.IsAbs(n.Value) {
-				inputs = appendNamedFiles(inputs, n.Value)
-			}
-		}
-	}
-	return inputs
-}
-
-// appendNamedFiles appends what a base config outside the workspace names. The bundle does not read such a config. A
-// script can read the whole directory of its config.
-func appendNamedFiles(inputs []input, config string) []input {
-	text, _ := fs.ReadFile(view.Disk{}, config) // Image Customizer reports a missing or broken one
-	root, _ := yamltree.Parse(source.New(config, text))
-	ic.EachPath(root, func(n, _ *yamltree.Node, use ic.Use) {
-		in := input{kind: fileInput, path: relpath.Resolve(filepath.Dir(config), n.Value)}
-		if use == ic.ScriptFile {
-			in.path = filepath.Dir(config)
-		}
-		if !use.IsRead() || strings.ContainsFunc(in.path, breaksLine) || slices.Contains(inputs, in) {
-			return
-		}
-		inputs = append(inputs, in)
-		if use == ic.BaseConfig {
-			inputs = appendNamedFiles(inputs, in.path)
-		}
-	})
-	return inputs
+	return relpath.IsWithin(c.finder.Root, dir) || exists && owner != os.Geteuid() && !relpath.IsWithin(dir, c.finder.Root)
 }

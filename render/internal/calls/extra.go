@@ -7,41 +7,21 @@ import (
 
 	"tailor/internal/diag"
 	"tailor/internal/ic"
+	"tailor/internal/relpath"
 	"tailor/internal/template"
 	"tailor/internal/yamltree"
 	"tailor/render"
+	"tailor/render/internal/inputs"
 )
-
-// extraFlag is a flag among the user's arguments after `--`. value is meaningless for a flag that takes none.
-type extraFlag struct {
-	name, value string
-	words       []string // the flag and the arguments up to the next flag, verbatim
-	at          diag.Label
-}
-
-func (f extraFlag) setsBaseImage() bool { return f.name == ic.FlagImageFile || f.name == ic.FlagImage }
-
-// inputPaths returns the files and directories that f tells Image Customizer to read.
-func (f extraFlag) inputPaths() (names []string) {
-	switch f.name {
-	case ic.FlagImageFile, ic.FlagToolsDir:
-		return []string{f.value}
-	case ic.FlagRPMSource:
-		for name := range strings.SplitSeq(strings.ReplaceAll(f.value, `\,`, "\x00"), ",") {
-			names = append(names, strings.ReplaceAll(name, "\x00", ","))
-		}
-	}
-	return names
-}
 
 // effectiveWords returns the words of f that can change the image. The directories of its inputs are left out,
 // because the record has the content of each input, or its whole path if it does not exist on this machine.
-func (f extraFlag) effectiveWords() []string {
-	names := f.inputPaths()
-	if len(names) == 0 || len(f.words) > 2 {
-		return f.words[min(neutralWords(f.words[0]), len(f.words)):]
+func effectiveWords(f inputs.Flag) []string {
+	names := f.Paths()
+	if len(names) == 0 || len(f.Words) > 2 {
+		return f.Words[min(neutralWords(f.Words[0]), len(f.Words)):]
 	}
-	words := []string{f.name}
+	words := []string{f.Name}
 	for _, name := range names {
 		words = append(words, filepath.Base(name))
 	}
@@ -63,38 +43,30 @@ func neutralWords(word string) int {
 }
 
 // parseExtraFlags groups args into flags. The first argument starts a flag, and so does each one that begins with `--`.
-func parseExtraFlags(args []render.Arg) []extraFlag {
-	var flags []extraFlag
+func parseExtraFlags(args []render.Arg) []inputs.Flag {
+	var flags []inputs.Flag
 	for i, arg := range args {
 		name, value, joined := strings.Cut(arg.Value, "=")
 		if !joined && i+1 < len(args) {
 			value = args[i+1].Value
 		}
 		if strings.HasPrefix(name, "--") || flags == nil {
-			flags = append(flags, extraFlag{name: name, value: value, at: diag.Label{Span: arg.Span}})
+			flags = append(flags, inputs.Flag{Name: name, Value: value, At: diag.Label{Span: arg.Span}})
 		}
-		flags[len(flags)-1].words = append(flags[len(flags)-1].words, arg.Value)
+		flags[len(flags)-1].Words = append(flags[len(flags)-1].Words, arg.Value)
 	}
 	return flags
 }
 
 // cellFlags returns the flags that the cell gets apart from those after `--`: its build directory below
 // BuildDirBase, and its `extraParams`.
-func (c *callBuilder) cellFlags() (flags []extraFlag) {
+func (c *callBuilder) cellFlags() (flags []inputs.Flag) {
 	if c.BuildDirBase != "" {
-		dir := argPath(c.BuildDirBase, c.Output.Slug)
+		dir := relpath.Arg(c.BuildDirBase, c.Output.Slug)
 		c.call.buildDir = dir
-		flags = append(flags, extraFlag{name: ic.FlagBuildDir, value: dir, words: []string{ic.FlagBuildDir, dir}})
+		flags = append(flags, inputs.Flag{Name: ic.FlagBuildDir, Value: dir, Words: []string{ic.FlagBuildDir, dir}})
 	}
-	for _, item := range c.ExtraParams.List() {
-		word := item.Get("param").Value
-		if value := getNonNull(item, "value"); value != nil {
-			word += "=" + value.Value
-		}
-		name, value, _ := strings.Cut(word, "=")
-		flags = append(flags, extraFlag{name, value, []string{word}, labelOf(item.Get("param"))})
-	}
-	return flags
+	return append(flags, inputs.CellFlags(c.Rendering)...)
 }
 
 // expandExtraArgs returns the arguments after `--` with the `${name}`s of the cell expanded. Unknown names are left as
@@ -120,33 +92,28 @@ func (c *callBuilder) expandExtraArgs() []render.Arg {
 }
 
 // findExtraFlag returns the last flag called name in c.extraFlags, or nil.
-func (c *callBuilder) findExtraFlag(name string) *extraFlag {
-	for i, f := range slices.Backward(c.extraFlags) {
-		if f.name == name {
-			return &c.extraFlags[i]
-		}
-	}
-	return nil
+func (c *callBuilder) findExtraFlag(name string) *inputs.Flag {
+	return inputs.LastFlag(c.extraFlags, name)
 }
 
 // isForOtherCalls reports whether this call should drop f: f sets the base image although a selected parent provides
 // it, or f is meant for an image with another operation. It considers all images of the workspace, not only the
 // selected ones, because each job of a pipeline gets the same flags.
-func (c *callBuilder) isForOtherCalls(f extraFlag) bool {
+func (c *callBuilder) isForOtherCalls(f inputs.Flag) bool {
 	anyOtherOp := func(test func(*ic.Operation) bool) bool {
 		return slices.ContainsFunc(c.w.Images, func(img *render.Image) bool {
 			return img.Operation != c.op.Name && test(ic.OperationNamed(img.Operation))
 		})
 	}
 	switch {
-	case f.setsBaseImage() && c.parent != nil && c.selected[c.parent.Output.Slug]:
+	case f.SetsBaseImage() && c.parent != nil && c.selected[c.parent.Output.Slug]:
 		return true
-	case c.op.Rejects(f.name):
-		return anyOtherOp(func(op *ic.Operation) bool { return op.Accepts(f.name) })
+	case c.op.Rejects(f.Name):
+		return anyOtherOp(func(op *ic.Operation) bool { return op.Accepts(f.Name) })
 	}
-	preview := c.previewFor(f.name)
-	return preview != "" && c.chain.lacksPreview(preview) &&
-		anyOtherOp(func(op *ic.Operation) bool { return slices.Contains(op.Required, f.name) })
+	preview := c.previewFor(f.Name)
+	return preview != "" && c.chain.LacksPreview(preview) &&
+		anyOtherOp(func(op *ic.Operation) bool { return slices.Contains(op.Required, f.Name) })
 }
 
 // checkReservedFlags returns an error for each flag after `--` that tailor must set for each cell: the config, the
@@ -163,8 +130,8 @@ func (p *Planner) checkReservedFlags() []diag.Diagnostic {
 	}
 	var out []diag.Diagnostic
 	for _, f := range p.extra {
-		if help := helps[f.name]; help != "" {
-			out = append(out, newError(ic.CodeArgument, f.at, "tailor sets `"+f.name+"` itself for each cell", help))
+		if help := helps[f.Name]; help != "" {
+			out = append(out, newError(ic.CodeArgument, f.At, "tailor sets `"+f.Name+"` itself for each cell", help))
 		}
 	}
 	return out
@@ -173,8 +140,8 @@ func (p *Planner) checkReservedFlags() []diag.Diagnostic {
 // UserFlag returns the value that the user has given to a flag of c, or "".
 func UserFlag(c Call, name string) (value string) {
 	for _, f := range c.userFlags {
-		if f.name == name {
-			value = f.value
+		if f.Name == name {
+			value = f.Value
 		}
 	}
 	return value

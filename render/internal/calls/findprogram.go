@@ -3,6 +3,7 @@ package calls
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 )
 
@@ -46,4 +47,9 @@ func MissingProgram(l *List) string {
 		return ""
 	}
 	return expandWord(p.needed)
+}
+
+// IsProgram reports whether the file name is the program that the calls of l start, or their wrapper.
+func IsProgram(l *List, name string) bool {
+	return slices.ContainsFunc(l.program.files, func(word string) bool { return samePath(l.program.find(word), name) })
 }

@@ -36,7 +36,7 @@ func (c *callBuilder) warnIgnored(at diag.Label, message, help string) {
 func (c *callBuilder) checkOutputOptions() {
 	options := c.Cell.Options(c.Output)
 	for _, key := range options.Keys() {
-		if n := getNonNull(options, key); n != nil && key != "format" && key != compressionKey && key != zstdKey {
+		if n := yamltree.NonNull(options, key); n != nil && key != "format" && key != compressionKey && key != zstdKey {
 			c.warnIgnored(labelOf(n), "the output option `"+key+"` is unsupported and ignored",
 				diag.Suggest(key, []string{compressionKey, zstdKey}, "remove it, or do that in a separate step"))
 		}
@@ -45,12 +45,12 @@ func (c *callBuilder) checkOutputOptions() {
 
 // checkOutputPath warns if `output.image.path` in the config is not where the call writes the image.
 func (c *callBuilder) checkOutputPath() {
-	n := c.chain.get(ic.FieldOutputFile)
+	n := c.chain.Get(ic.FieldOutputFile)
 	if n == nil || n.Value == "" || c.Output.ImageName != "" && path.Base(n.Value) == c.Output.ImageFile() {
 		return
 	}
 	named := relpath.Resolve(filepath.Join(c.options.Configs, c.Cell.Image.Dir), n.Value)
-	if samePath(named, c.imagePath(c.Output)) {
+	if samePath(named, c.finder.ImagePath(c.Output)) {
 		return
 	}
 	name := strings.TrimSuffix(path.Base(strings.Trim(n.Span.Text(), `"'`)), ic.Extension(c.Output.Format))
@@ -71,7 +71,7 @@ func (c *callBuilder) checkSigning() {
 	}
 	for _, l := range slices.Backward(c.Cell.Layers) {
 		document := l.Node(c.Cell.Image)
-		if getNonNull(document, signingKey) == nil {
+		if yamltree.NonNull(document, signingKey) == nil {
 			continue
 		}
 		if at, isOn := findEnabledKey(document, signingKey); isOn {
@@ -112,7 +112,7 @@ func (p *Planner) unsupportedKeysIn(document *yamltree.Node) []diag.Diagnostic {
 // findEnabledKey reports whether document sets key to a value other than null or `false` and, if so, returns a label
 // for the key.
 func findEnabledKey(document *yamltree.Node, key string) (at diag.Label, isOn bool) {
-	if n := getNonNull(document, key); n == nil || strings.EqualFold(n.Value, "false") {
+	if n := yamltree.NonNull(document, key); n == nil || strings.EqualFold(n.Value, "false") {
 		return at, false
 	}
 	return diag.Label{Span: document.Entries[document.Index(key)].Key.Span}, true

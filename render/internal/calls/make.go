@@ -49,33 +49,33 @@ tailor.optional = $(if $(wildcard $(tailor.file))$(filter $(tailor.file) $1,$(ta
 tailor.unsure = $(and $(call tailor.optional,),$(filter $$%,$(tailor.double-colon)))
 `
 
+const makeContinuation = " \\\n  "
+
 // printMake writes a file for GNU make, in which each slug is a phony target.
 func (l *List) printMake(w io.Writer) {
-	escapeText := strings.NewReplacer("$", "$$", "#", "$(tailor.hash)").Replace
-	const continuation = " \\\n  "
 	fmt.Fprintf(w, "%s\n\ndefine tailor.script\n%sendef\n%s", header, script(), makeRecipe)
 	fmt.Fprintf(w, "tailor.variables += %s\n", strings.Join(append([]string{"PATH"}, l.program.variables...), " "))
 	fmt.Fprintf(w, "\n.PHONY: %s %s\n%[1]s: %[2]s\n", allTarget, strings.Join(matrix.Arches, " "))
 	for _, arch := range matrix.Arches {
-		fmt.Fprintf(w, "%s:%s\n", arch, l.slugsOf(arch, continuation))
+		fmt.Fprintf(w, "%s:%s\n", arch, l.slugsOf(arch, makeContinuation))
 	}
 	slugs := map[string]string{} // by the path of the image
 	optional := map[string]bool{}
 	for _, c := range l.Calls {
 		slugs[c.Output] = c.Slug
 		var needs []string
-		for _, name := range append([]string{c.base.path}, c.prerequisites...) {
+		for _, name := range append([]string{c.base.Path}, c.prerequisites...) {
 			if slugs[name] != "" {
 				needs = append(needs, slugs[name])
 			} else if name != "" && isValidMakeTarget(name) {
 				needs = append(needs, escapeMakePath(name))
-				if name != c.base.path {
+				if name != c.base.Path {
 					optional[name] = true
 				}
 			}
 		}
-		fmt.Fprintf(w, "\ntailor.%s = %s\n", c.Slug, escapeText(strings.Join(l.scriptArgLines(c), continuation)))
-		rule := strings.TrimSpace(c.Slug + ": " + strings.Join(needs, continuation))
+		printMakeArgs(w, c.Slug, l.scriptArgLines(c))
+		rule := strings.TrimSpace(c.Slug + ": " + strings.Join(needs, makeContinuation))
 		fmt.Fprintf(w, "tailor.slugs += %s\n.PHONY: %[1]s\n%s\n\t$(tailor.recipe)\n", c.Slug, rule)
 		if isValidMakeTarget(c.Output) && filepath.Clean(c.Output) != c.Slug {
 			fmt.Fprintf(w, "%s: %s ;\n", escapeMakePath(c.Output), c.Slug)
@@ -93,9 +93,9 @@ func (l *List) printOptional(w io.Writer, names []string) {
 
 	copyRoots := map[string]string{} // for each name, the directory below which its copy has the same path
 	for _, c := range l.Calls {
-		for _, g := range c.generated {
-			if root, ok := strings.CutSuffix(g.copyPath, "/"+g.path); ok && !strings.ContainsAny(g.copyPath, " :$#") {
-				copyRoots[g.path] = root
+		for g := range c.inputs.Copied() {
+			if root, ok := strings.CutSuffix(g.Copy, "/"+g.Path); ok && !strings.ContainsAny(g.Copy, " :$#") {
+				copyRoots[g.Path] = root
 			}
 		}
 	}

@@ -1,6 +1,7 @@
 package calls
 
 import (
+	"cmp"
 	"errors"
 	"io/fs"
 	"os"
@@ -12,24 +13,8 @@ import (
 	"tailor/internal/relpath"
 	"tailor/internal/shell"
 	"tailor/render"
+	"tailor/render/internal/inputs"
 )
-
-// need is an input that should exist before a build starts.
-type need struct {
-	input
-
-	copyPath   string // a copy in the output directory that serves as well, or ""
-	what       string // such as "the base image"
-	at         diag.Label
-	isRequired bool // Image Customizer fails without it; a script, by contrast, may test whether a file exists
-}
-
-// need records n. It does nothing for [Check].
-func (c *callBuilder) need(n need) {
-	if !c.checkOnly {
-		c.call.needs = append(c.call.needs, n)
-	}
-}
 
 // CheckInputs reports the missing inputs of the calls, except those that one of the calls creates. Such an input is an
 // error if the build will certainly fail, and otherwise a warning, as it always is in a dry run, and if the
@@ -46,12 +31,12 @@ func CheckInputs(l *List, isDryRun bool, isRemoved func(name string) bool, repor
 	}
 	for _, c := range l.Calls {
 		reported := map[string]bool{}
-		for _, n := range requiredFirst(c.needs) {
-			if n.kind == parentInput || reported[n.path] || !isMissing(n.path) || hasCopy(n, isRemoved) ||
-				isCreated(n.path) || n.copyPath != "" && isCreated(n.copyPath) {
+		for _, n := range checkedInputs(c.inputs) {
+			if n.Kind == inputs.Parent || reported[n.Path] || !isMissing(n.Path) || hasCopy(n, isRemoved) ||
+				isCreated(n.Path) || n.Copy != "" && isCreated(n.Copy) {
 				continue
 			}
-			reported[n.path] = true
+			reported[n.Path] = true
 			d := l.missingInputError(c, n)
 			if isDryRun || report.Off[d.Code] {
 				d.Severity = diag.Warning
@@ -61,10 +46,11 @@ func CheckInputs(l *List, isDryRun bool, isRemoved func(name string) bool, repor
 	}
 }
 
-// requiredFirst returns needs with the required ones first, and otherwise in their order.
-func requiredFirst(needs []need) []need {
-	required := slices.DeleteFunc(slices.Clone(needs), func(n need) bool { return !n.isRequired })
-	return append(required, slices.DeleteFunc(slices.Clone(needs), func(n need) bool { return n.isRequired })...)
+// checkedInputs returns the inputs whose absence is reported, the required ones first.
+func checkedInputs(list inputs.List) []inputs.Input {
+	checked := slices.DeleteFunc(slices.Clone(list.Files), func(in inputs.Input) bool { return in.Need == inputs.Unchecked })
+	slices.SortStableFunc(checked, func(a, b inputs.Input) int { return cmp.Compare(b.Need, a.Need) })
+	return checked
 }
 
 // isMissing reports whether name certainly does not exist. Image Customizer runs as root, so a file in a directory that
@@ -74,13 +60,13 @@ func isMissing(name string) bool {
 	return errors.Is(err, fs.ErrNotExist)
 }
 
-// hasCopy reports whether the output directory will still have a file at or below the copyPath of n.
-func hasCopy(n need, isRemoved func(name string) bool) (found bool) {
-	if n.copyPath == "" {
+// hasCopy reports whether the output directory will still have a file at or below the Copy of n.
+func hasCopy(n inputs.Input, isRemoved func(name string) bool) (found bool) {
+	if n.Copy == "" {
 		return false
 	}
 	// The callback never fails, so neither does WalkDir.
-	_ = filepath.WalkDir(n.copyPath, func(name string, d fs.DirEntry, err error) error {
+	_ = filepath.WalkDir(n.Copy, func(name string, d fs.DirEntry, err error) error {
 		found = found || err == nil && !d.IsDir() && !isRemoved(name)
 		return nil
 	})
@@ -89,23 +75,23 @@ func hasCopy(n need, isRemoved func(name string) bool) (found bool) {
 
 // missingInputError returns the diagnostic for n, a missing input of c. A wrapper or a remote command may see files
 // that tailor cannot see. So for those it is only an error if the last build had the file here.
-func (l *List) missingInputError(c Call, n need) diag.Diagnostic {
+func (l *List) missingInputError(c Call, n inputs.Input) diag.Diagnostic {
 	help := "correct the path, or put the file there before you build"
-	if n.kind == generatedPlain {
+	if n.Kind == inputs.Generated {
 		help = "run the step that creates it before you build"
 	}
-	d := newError(render.CodeMissingInput, n.at, n.what+" `"+n.path+"` does not exist", help)
+	d := newError(render.CodeMissingInput, n.At, n.What+" `"+n.Path+"` does not exist", help)
 	switch {
-	case !n.isRequired:
+	case n.Need != inputs.Required:
 		d.Severity = diag.Warning
 		d.Notes = []string{"the image is built without it"}
 	case l.program.engine != "":
-	case l.program.isLocal && filepath.IsAbs(n.path):
+	case l.program.isLocal && filepath.IsAbs(n.Path):
 		d.Notes = []string{"if your `" + ic.Program + "` is a wrapper that sees this path, turn off " + string(d.Code)}
-	case l.program.seesWorkDir && !filepath.IsAbs(n.path):
-	case l.lastBuildHad(c, n.name):
+	case l.program.seesWorkDir && !filepath.IsAbs(n.Path):
+	case c.cell.LastRecord().HasInput(n.Name):
 		d.Notes = []string{"the last build had it; if your command now supplies it, run `rm " +
-			shell.Quote(l.lastRecord(c)) + "`"}
+			shell.Quote(c.cell.LastRecordFile()) + "`"}
 	default:
 		d.Severity = diag.Warning
 		d.Notes = []string{"the build fails unless your command for Image Customizer supplies it"}

@@ -8,9 +8,11 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
-	"tailor/internal/layout"
+	"tailor/internal/shell"
 	"tailor/matrix"
+	"tailor/render/internal/inputs"
 )
 
 // ninjaRules is a format string that takes the quoted lines of the script and its path. A ninja value cannot contain a
@@ -37,7 +39,7 @@ func (l *List) printNinja(w io.Writer) {
 	escapeText := strings.NewReplacer("$", "$$").Replace
 	escapePath := strings.NewReplacer("$", "$$", " ", "$ ", ":", "$:", "|", "${tailor_bar}").Replace
 	const continuation = " $\n    "
-	scriptFile := escapePath(argPath(l.options.Images, layout.BuildRecords, "."+scriptName))
+	scriptFile := escapePath(l.options.images().NinjaScript())
 	fmt.Fprintln(w, header)
 	fmt.Fprintf(w, ninjaRules, strings.ReplaceAll(escapeText(strings.TrimSpace(script())), "\n", "'"+continuation+"'"),
 		scriptFile)
@@ -45,23 +47,30 @@ func (l *List) printNinja(w io.Writer) {
 	for _, arch := range matrix.Arches {
 		fmt.Fprintf(w, "build %s: phony%s\n", arch, l.slugsOf(arch, continuation))
 	}
-	stampsByPath := stampCache{}
+	stamps := newStamper(l)
 	usersOutputs := ninjaOutputs("build.ninja", map[string]string{})
-	programStamp := l.program.stamp()
+	printLongRule := sync.OnceFunc(func() { fmt.Fprint(w, ninjaLongRule) })
 	for _, c := range l.Calls {
-		stampsByPath[c.Output] = "built"
-		record := l.lastRecord(c)
-		fmt.Fprintf(w, "\nbuild %s | %s:%stailor_image %s", escapePath(c.Output), escapePath(record), continuation,
-			scriptFile)
+		stamps.isBuilt[c.Output] = true
+		lines := l.scriptArgLines(c)
+		rule := "tailor_image"
+		variables := ""
+		if len(splitArgLines(lines)) > 1 {
+			printLongRule()
+			rule = "tailor_long_image"
+			file := c.cell.ArgumentsFile()
+			variables = escapeText("  arguments_file = " + file + "\n  quoted_file = " + shell.Quote(file) + "\n")
+		}
+		fmt.Fprintf(w, "\nbuild %s | %s:%s%s %s", escapePath(c.Output), escapePath(c.cell.LastRecordFile()), continuation,
+			rule, scriptFile)
 		for i, name := range c.ninjaInputs(usersOutputs) {
 			if i == 0 {
 				fmt.Fprint(w, " |")
 			}
 			fmt.Fprint(w, continuation, escapePath(name))
 		}
-		arguments := strings.ReplaceAll(escapeText(strings.Join(l.scriptArgLines(c), "\n")), "\n", continuation)
-		stamp := stampsByPath.inputStamp(c, programStamp) + outputStamp(c, record)
-		fmt.Fprintf(w, "\n  slug = %s\n  stamp = %s\n  arguments = %s\n", c.Slug, stamp, arguments)
+		arguments := strings.ReplaceAll(escapeText(strings.Join(lines, "\n")), "\n", continuation)
+		fmt.Fprintf(w, "\n  slug = %s\n  stamp = %s\n  arguments = %s\n%s", c.Slug, stamps.of(c), arguments, variables)
 		if filepath.Clean(c.Output) != c.Slug {
 			fmt.Fprintf(w, "build %s: phony %s\n", c.Slug, escapePath(c.Output))
 		}
@@ -75,20 +84,20 @@ func (l *List) printNinja(w io.Writer) {
 // does not exist yet is replaced by those usersOutputs that lie in it or in its copy. If there are none, the path is
 // omitted if it is optional or its copy exists.
 func (c Call) ninjaInputs(usersOutputs []string) []string {
-	inputs := slices.Concat([]string{c.base.path}, c.prerequisites)
-	inputs = slices.DeleteFunc(inputs, func(name string) bool { return name == "" || c.optional[name] && !exists(name) })
-	for _, g := range c.generated {
-		if g.isImage || len(g.existingPaths(g.path)) > 0 {
+	names := slices.Concat([]string{c.base.Path}, c.prerequisites)
+	names = slices.DeleteFunc(names, func(name string) bool { return name == "" || c.optional[name] && !exists(name) })
+	for g := range c.inputs.Compared(inputs.Generated) {
+		if len(g.Existing()) > 0 {
 			continue
 		}
 		withRules := slices.DeleteFunc(slices.Clone(usersOutputs), func(name string) bool {
-			return !g.contains(name) && (g.copyPath == "" || !generatedInput{path: g.copyPath, glob: g.glob}.contains(name))
+			return !g.Contains(name) && !g.AtCopy().Contains(name)
 		})
-		if len(withRules) > 0 || g.copyPath != "" && exists(g.copyPath) {
-			inputs = append(slices.DeleteFunc(inputs, func(name string) bool { return name == g.path }), withRules...)
+		if len(withRules) > 0 || exists(g.Copy) {
+			names = append(slices.DeleteFunc(names, func(name string) bool { return name == g.Path }), withRules...)
 		}
 	}
-	return inputs
+	return names
 }
 
 // ninjaOutputs returns the outputs of the build statements in the ninja file name and the files that it includes,

@@ -8,6 +8,7 @@ import (
 	"tailor/internal/ic"
 	"tailor/render"
 	"tailor/render/bundle"
+	"tailor/render/internal/inputs"
 )
 
 // checkParents warns of each parent of c that has the wrong format or architecture for a base image, or that is not
@@ -30,10 +31,10 @@ func (p *Planner) checkParents(c *bundle.Config, report *diag.Report) {
 			report.AddIn(c.Output.Slug, newWarning(ic.CodeArgument, parent.At,
 				"the base is for `"+parent.Cell.Arch+"`, but the cell is for `"+c.Cell.Arch+"`", help))
 		}
-		isReplaced := parent.IsBase && slices.ContainsFunc(p.extra, extraFlag.setsBaseImage)
+		isReplaced := parent.IsBase && slices.ContainsFunc(p.extra, inputs.Flag.SetsBaseImage)
 		if !p.checkOnly && !p.selected[slug] && !isReplaced {
 			report.AddIn(c.Output.Slug, newWarning(render.CodeParentLeftOut, parent.At,
-				"`"+slug+"` is not selected, so `"+p.imagePath(parent.Output)+"` must already exist and be up to date",
+				"`"+slug+"` is not selected, so `"+p.finder.ImagePath(parent.Output)+"` must already exist and be up to date",
 				"select it too, both when you render and when you build"))
 		}
 	}
@@ -63,7 +64,7 @@ func (p *Planner) sortParentsFirst(drafts []*draft, report *diag.Report) []*draf
 			return
 		}
 		done[d] = false
-		d.addImplicitParent(byName[filepath.Base(d.call.base.path)], report)
+		d.addImplicitParent(byName[filepath.Base(d.call.base.Path)], report)
 		for _, slug := range d.call.Parents {
 			visit(p.drafts[slug])
 		}
@@ -80,11 +81,12 @@ func (p *Planner) sortParentsFirst(drafts []*draft, report *diag.Report) []*draf
 // because of this `--images-dir`. Other commands do not have that flag, so the graph of parents lacks this edge.
 // producer may be nil.
 func (d *draft) addImplicitParent(producer *draft, report *diag.Report) {
-	if producer == nil || slices.Contains(d.call.Parents, producer.call.Slug) ||
-		!samePath(producer.call.Output, d.call.base.path) {
+	if producer == nil || d.call.base.Path == "" || slices.Contains(d.call.Parents, producer.call.Slug) ||
+		!samePath(producer.call.Output, d.call.base.Path) {
 		return
 	}
-	d.call.base.path = producer.call.Output // make matches paths by their text
+	d.call.base.Path = producer.call.Output // make matches paths by their text
+	d.call.inputs.Files[0] = d.call.base
 	d.call.Parents = append(d.call.Parents, producer.call.Slug)
 	if producer != d {
 		report.AddIn(d.call.Slug, newWarning(render.CodeParentLeftOut, d.baseAt,

@@ -7,6 +7,7 @@ import (
 	"tailor/internal/habit"
 	"tailor/internal/ic"
 	"tailor/internal/source"
+	"tailor/internal/yamltree"
 )
 
 // This file warns where a build gives something else than that of the original tailor.
@@ -26,7 +27,7 @@ func (p *Planner) checkLockFile() []diag.Diagnostic {
 func (c *callBuilder) checkOutputArtifacts() {
 	const key = "outputArtifacts"
 	dir := ic.FieldArtifacts.In(c.Config)
-	setting := cmp.Or(getNonNull(c.Cell.Image.Node(), key), getNonNull(c.w.Node().Get("defaults"), key))
+	setting := cmp.Or(yamltree.NonNull(c.Cell.Image.Node(), key), yamltree.NonNull(c.w.Node().Get("defaults"), key))
 	if dir == nil || !ic.EnablesPreview(c.Config, "output-artifacts") || setting == nil && !c.w.IsForOriginal() {
 		return
 	}

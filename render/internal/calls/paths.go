@@ -13,69 +13,27 @@ import (
 	"tailor/internal/layout"
 	"tailor/internal/relpath"
 	"tailor/internal/view"
-	"tailor/internal/yamltree"
 	"tailor/render"
 	"tailor/render/bundle"
 )
 
-// checkedArgPath is relToWorkDir, but also rejects a path with control characters. n is the value that names the path.
-// For [Check], it returns name unchanged.
-func (c *callBuilder) checkedArgPath(name string, n *yamltree.Node) string {
-	if c.checkOnly {
-		return name
-	}
-	if strings.ContainsFunc(name, breaksLine) {
-		c.reportUnbuildable(ic.CodeArgument, labelOf(n), "the path has a line break or another control character",
+// checkArgPath rejects a path with control characters, except for [Check]. at is the value that names it.
+func (c *callBuilder) checkArgPath(name string, at diag.Label) {
+	if !c.checkOnly && strings.ContainsFunc(name, breaksLine) {
+		c.reportUnbuildable(ic.CodeArgument, at, "the path has a line break or another control character",
 			"write it on one line, without `|` or `>`")
 	}
-	return c.relToWorkDir(name)
 }
 
 // breaksLine reports whether r cannot appear in a line of a makefile, which is true of all control characters except
 // tab.
 func breaksLine(r rune) bool { return unicode.IsControl(r) && r != '\t' }
 
-// imagePath returns the path to which the image for o is written.
-func (p *Planner) imagePath(o render.Output) string {
-	return argPath(p.options.Images, o.ImageFile())
-}
-
-// relToWorkDir converts name from relative to the workspace root to relative to the current directory. An absolute path
-// is returned unchanged.
-func (p *Planner) relToWorkDir(name string) string {
-	if filepath.IsAbs(name) {
-		return name
-	}
-	name = filepath.Join(p.root, name)
-	rel, _ := filepath.Rel(p.workDir, name)
-	return argPath(cmp.Or(rel, name))
-}
-
-// fromBundleRoot is relToWorkDir for a path in the bundle.
-func (p *Planner) fromBundleRoot(name string) string {
-	return p.relToWorkDir(relpath.Resolve(p.w.Settings.BundleRoot, name))
-}
-
 // inBundle converts name from relative to the workspace root to relative to the root of the bundle.
 func (p *Planner) inBundle(name string) string {
-	bundleRoot := filepath.Join(p.root, p.w.Settings.BundleRoot)
-	rel, _ := filepath.Rel(bundleRoot, filepath.Join(p.root, name)) // both are absolute
+	bundleRoot := filepath.Join(p.finder.Root, p.w.Settings.BundleRoot)
+	rel, _ := filepath.Rel(bundleRoot, filepath.Join(p.finder.Root, name)) // both are absolute
 	return rel
-}
-
-// realPath returns the absolute path of name, which starts at the current directory, with symlinks resolved.
-func (p *Planner) realPath(name string) string {
-	return render.WithoutLinks(relpath.Resolve(p.workDir, name))
-}
-
-// argPath joins parts into a path, and prefixes it with `./` if it starts with a dash, so that no program reads it as a
-// flag.
-func argPath(parts ...string) string {
-	name := filepath.Join(parts...)
-	if strings.HasPrefix(name, "-") {
-		return "./" + name
-	}
-	return name
 }
 
 func exists(name string) bool {
@@ -90,7 +48,7 @@ func samePath(a, b string) bool { return a == b || render.WithoutLinks(a) == ren
 func (p *Planner) isRegular(name string) bool {
 	regular, known := p.regularCache.Load(name)
 	if !known {
-		info, err := view.Stat(p.w.View(), relpath.Resolve(p.root, name))
+		info, err := view.Stat(p.w.View(), relpath.Resolve(p.finder.Root, name))
 		regular = err == nil && info.Mode().IsRegular()
 		p.regularCache.Store(name, regular)
 	}
@@ -108,12 +66,11 @@ func (p *Planner) checkDirectoryOutputs(drafts []*draft, b *bundle.Bundle, repor
 			continue
 		}
 		dir := render.WithoutLinks(d.call.Output)
-		inputs := slices.Concat(relpath.JoinAll(p.root, p.w.Sources()), relpath.JoinAll(b.Dir, b.Files), []string{
-			render.WithoutLinks(p.options.Configs), render.WithoutLinks(cmp.Or(d.call.base.path, p.root)),
+		read := slices.Concat(relpath.JoinAll(p.finder.Root, p.w.Sources()), relpath.JoinAll(b.Dir, b.Files), []string{
+			render.WithoutLinks(p.options.Configs), render.WithoutLinks(cmp.Or(d.call.base.Path, p.finder.Root)),
 		})
-		wasBuilt := exists(argPath(images, layout.BuildRecords, d.call.Slug)) ||
-			exists(argPath(images, layout.BuildDirs, d.call.Slug))
-		if !wasBuilt || slices.ContainsFunc(inputs, func(name string) bool { return relpath.IsWithin(name, dir) }) {
+		wasBuilt := exists(d.call.cell.LastRecordFile()) || exists(d.call.cell.BuildDir())
+		if !wasBuilt || slices.ContainsFunc(read, func(name string) bool { return relpath.IsWithin(name, dir) }) {
 			report.AddIn(d.call.Slug, newError(ic.CodeArgument, labelOf(n),
 				"the image would replace the directory `"+d.call.Output+"`, which tailor did not build",
 				"choose another `imageName` or `--images-dir`, or move the directory away"))

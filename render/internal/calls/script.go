@@ -2,6 +2,7 @@ package calls
 
 import (
 	"embed"
+	"io"
 	"os"
 	"slices"
 	"strings"
@@ -9,8 +10,10 @@ import (
 	"time"
 
 	"tailor/internal/ic"
-	"tailor/internal/layout"
+	"tailor/internal/records"
+	"tailor/internal/relpath"
 	"tailor/internal/shell"
+	"tailor/render/internal/inputs"
 )
 
 // scriptParts are joined in the order of their names. The files for make and ninja quote them line by line, so they
@@ -34,25 +37,38 @@ const scriptName = "build-image.sh"
 
 // The modes of the script.
 const (
-	// ModeCheck prints [StatusCurrent], [StatusRestore] or the reason to build the image.
+	// ModeCheck prints a [Status].
 	ModeCheck = "check"
 	// ModeUpdate builds or restores the image, unless it is up to date.
 	ModeUpdate = "update"
 	// ModeBuild builds the image.
 	ModeBuild = "build"
-	// modeList prints which of the image and its last good version are as a build has left them.
-	modeList = "list"
+	// modeOwn succeeds if a file is as a build has left it.
+	modeOwn = "own"
 )
 
-// Some answers of the script in [ModeCheck].
+// Status is the answer of the script about an image. Only its keyword decides anything.
+type Status struct {
+	Keyword string
+	// Reason is the text that make and ninja would print for an image that must be built.
+	Reason string
+}
+
+// The keywords that tailor tells apart. The function status in the script lists the others.
 const (
 	// StatusCurrent says that the image is up to date.
 	StatusCurrent = "current"
 	// StatusRestore says that the image which a failed build has set aside is up to date.
 	StatusRestore = "restore"
-	// StatusOtherDigest is the reason to build an image whose record has another digest.
-	StatusOtherDigest = "the config or one of its files changed"
+	// StatusOtherDigest says that the record of the image has another digest.
+	StatusOtherDigest = "digest"
 )
+
+// ParseStatus reads a line that the script has printed.
+func ParseStatus(line string) Status {
+	keyword, reason, _ := strings.Cut(strings.TrimSuffix(line, "\n"), ": ")
+	return Status{keyword, reason}
+}
 
 // Invocation says how `tailor build` runs the script.
 type Invocation struct {
@@ -70,30 +86,36 @@ type Invocation struct {
 	Restored []string
 }
 
-// ShellArgs returns the arguments with which `sh` runs the script for a call of the list.
-func ShellArgs(l *List, c Call, how Invocation) []string {
-	return append([]string{"-c", script(), scriptName, how.Mode}, slices.Concat(l.scriptArgs(c, how)...)...)
+// ShellArgs returns the arguments with which `sh` runs the script for a call of the list, and its input, which is nil
+// unless the call has very many arguments.
+func ShellArgs(l *List, c Call, how Invocation) (args []string, input io.Reader) {
+	words := append([]string{how.Mode}, slices.Concat(l.scriptArgs(c, how)...)...)
+	if text := shell.Join(words); len(text) > maxArgBytes {
+		return []string{"-c", `eval "set -- $(cat)"` + "\n" + script(), scriptName}, strings.NewReader(text)
+	}
+	return append([]string{"-c", script(), scriptName}, words...), nil
 }
 
-// OwnImagesArgs returns the arguments with which `sh` prints the word "image" if that file is still what a build of
-// slug has made, and "previous" if its last good version is. scratch is as in [Invocation].
-func OwnImagesArgs(slug, image, scratch string) []string {
-	return []string{"-c", script(), scriptName, modeList, slug, argPath(image), "-", "--scratch", scratch, "--", "-"}
+// IsOwnArgs returns the arguments with which `sh` succeeds if file has what cell has recorded for the image called
+// name. scratch is as in [Invocation].
+func IsOwnArgs(cell records.Cell, name, file, scratch string) []string {
+	image := cell.Images.Join(name)
+	return []string{"-c", script(), scriptName, modeOwn, cell.Slug, image, "-", "--scratch", scratch, "--", "-", file}
 }
 
 // cacheLifetime is how long the script trusts that a base is in the cache.
 const cacheLifetime = 60 * time.Minute
 
 // Locks returns the names of the locks that the script would hold for the whole of c, if c started at now.
-func Locks(l *List, c Call, now time.Time) (names []string) {
+func Locks(c Call, now time.Time) (names []string) {
 	names = []string{c.Slug} // its clones have the same slug
 	if c.lock != "" {
 		names = append(names, c.lock)
 	}
 	if c.cache != "" {
-		mark, err := os.Stat(argPath(l.options.Images, layout.BuildRecords, layout.FetchedPrefix+c.downloadID))
+		mark, err := os.Stat(c.cell.Images.FetchedMark(c.downloadID))
 		if err != nil || now.Sub(mark.ModTime()) > cacheLifetime || !exists(c.cache) {
-			names = append(names, layout.BaseCache)
+			names = append(names, c.cell.Images.CacheLock())
 		}
 	}
 	return names
@@ -124,9 +146,9 @@ func (l *List) scriptArgs(c Call, how Invocation) argGroups {
 		args.add("--old-call", c.oldHash)
 	}
 	if c.isVersioned {
-		args.add("--versioned", argPath(l.options.Configs))
+		args.add("--versioned", relpath.Arg(l.options.Configs))
 	} else {
-		args.add("--configs", argPath(l.options.Configs))
+		args.add("--configs", relpath.Arg(l.options.Configs))
 	}
 	args.add("--config", c.configPath)
 	args.add("--path", l.program.searchPath)
@@ -137,12 +159,16 @@ func (l *List) scriptArgs(c Call, how Invocation) argGroups {
 	}
 	args.addEach("--variable", l.program.variables)
 	args.addInputs(c, how)
-	args.addEach("--given", c.givenPaths)
+	for _, f := range c.userFlags {
+		args.addEach("--given", f.Paths())
+	}
 	args.addEach("--side", c.sideDirs)
 	args.add("--build-dir", c.buildDir)
 	args.add("--temp", c.tempDir)
-	for _, f := range c.staged {
-		args.add("--stage", string(f.how), f.from, f.to)
+	if how.Mode != ModeCheck {
+		for _, step := range stageSteps(c.staged) {
+			args.add("--stage", step...)
+		}
 	}
 	args.add("--zstd", c.uncompressed)
 	for _, slug := range slices.Backward(c.Parents) { // the base is the first parent, and must come last
@@ -166,33 +192,30 @@ func (l *List) scriptArgs(c Call, how Invocation) argGroups {
 	args.add("--scratch", how.Scratch)
 	command := append([]string{"--", c.inWorkDir(l.programOf(c))}, c.Args...)
 	if how.DebugLog != "" {
-		args.add("--debug-log", argPath(how.DebugLog))
-		command = append(command, ic.FlagLogFile, argPath(how.DebugLog))
+		args.add("--debug-log", relpath.Arg(how.DebugLog))
+		command = append(command, ic.FlagLogFile, relpath.Arg(how.DebugLog))
 	}
 	return append(args, command)
 }
 
 // addInputs appends the options for the files that c reads.
 func (g *argGroups) addInputs(c Call, how Invocation) {
-	for _, in := range c.directInputs() {
-		if slices.Contains(how.Restored, in.path) {
-			in.path = PreviousImage(in.path)
+	for in := range c.inputs.Compared() {
+		if slices.Contains(how.Restored, in.Path) {
+			in.Path = records.Previous(in.Path)
 		}
-		g.add("--input", string(in.kind), in.name, in.path)
+		if in.Kind != inputs.Generated || in.Copy == "" { // else the option for its copy adds it
+			g.add("--input", string(in.Kind), in.Name, in.Path)
+		}
 	}
-	for _, in := range c.generated {
-		if how.Scratch != "" && in.copyPath != "" && how.IsStale(in.copyPath) {
-			g.add("--stale", in.copyPath)
+	for in := range c.inputs.Copied() {
+		if how.Scratch != "" && how.IsStale(in.Copy) {
+			g.add("--stale", in.Copy)
 		}
-		switch {
-		case in.isImage:
-			g.add("--pack", in.path, in.copyPath)
-		case in.copyPath == "":
-			g.add("--input", string(generatedPlain), in.name, in.path)
-		case in.glob == "":
-			g.add("--copy", in.path, in.copyPath)
-		default:
-			g.add("--copy-glob", in.path, in.copyPath, in.glob)
+		if in.Kind == inputs.Packed {
+			g.add("--pack", in.Path, in.Copy)
+		} else {
+			g.add("--copy", in.Path, in.Copy, in.Glob)
 		}
 	}
 }

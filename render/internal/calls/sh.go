@@ -6,8 +6,10 @@ import (
 	"slices"
 
 	"tailor/internal/ic"
-	"tailor/internal/layout"
+	"tailor/internal/records"
+	"tailor/internal/relpath"
 	"tailor/internal/shell"
+	"tailor/render/internal/inputs"
 )
 
 // printShell writes a shell script that builds every image unconditionally. It starts with the functions of
@@ -31,7 +33,7 @@ func (l *List) printShell(w io.Writer) {
 		fmt.Fprintln(w, resolveWorkDir)
 	}
 	if len(l.Calls) > 0 { // if Image Customizer made the directory, it would belong to root
-		fmt.Fprintln(w, "mkdir -p", shell.Quote(argPath(l.options.Images, layout.BuildDirs)))
+		fmt.Fprintln(w, "mkdir -p", shell.Quote(l.options.images().BuildDirs()))
 	}
 	for _, c := range l.Calls {
 		for _, step := range l.setupSteps(c) {
@@ -39,6 +41,9 @@ func (l *List) printShell(w io.Writer) {
 		}
 		if c.isDir { // Image Customizer would keep the files of an earlier build. One that root owns can only be renamed.
 			fmt.Fprintf(w, "rm -rf %s 2>/dev/null || mv %[1]s %[1]s.old.$$\n", shell.Quote(c.Output))
+		}
+		if c.uncompressed != "" {
+			fmt.Fprintln(w, "mkdir -p", shell.Quote(c.tempDir))
 		}
 		if c.container.outputDirs != nil {
 			fmt.Fprintln(w, "mkdir -p", shell.Join(c.container.outputDirs))
@@ -49,6 +54,9 @@ func (l *List) printShell(w io.Writer) {
 				`[ "$t_status" = 0 ] || exit "$t_status"`
 		}
 		fmt.Fprintln(w, call)
+		if second := records.SecondFile(c.Slug, c.outputArg()); second != "" {
+			fmt.Fprintln(w, "rm -f", shell.Quote(second))
+		}
 		if c.uncompressed != "" { // the image appears only when it is complete
 			compressed := shell.Quote(c.uncompressed + ic.ZstdExtension)
 			fmt.Fprintln(w, "zstd -q -T0", shell.Quote(c.uncompressed), "-o", compressed, "</dev/null")
@@ -63,7 +71,7 @@ func (l *List) printShell(w io.Writer) {
 // setupSteps returns the commands that must run before c. Each is the name of a function of the script, followed by its
 // arguments.
 func (l *List) setupSteps(c Call) (steps [][]string) {
-	configs := argPath(l.options.Configs)
+	configs := relpath.Arg(l.options.Configs)
 	if c.isVersioned {
 		steps = append(steps, []string{"check_digest", c.Slug, c.Digest, configs, "required"})
 	}
@@ -73,24 +81,21 @@ func (l *List) setupSteps(c Call) (steps [][]string) {
 	if c.container.inputs != nil {
 		steps = append(steps, append([]string{"check_mounts", c.Slug}, c.container.inputs...))
 	}
-	for _, g := range c.generated {
-		step := []string{"copy_files", argPath(l.options.Images), configs, "keep-newer", g.path, g.copyPath}
+	for g := range c.inputs.Copied() {
+		step := []string{"copy_files", relpath.Arg(l.options.Images), configs, "keep-newer", g.Path, g.Copy}
 		switch {
-		case g.copyPath == "":
-			continue
-		case g.isImage:
+		case g.Kind == inputs.Packed:
 			step[3] = "overwrite"
-		case g.glob != "":
-			step = append(step, g.glob)
+		case g.Glob != "":
+			step = append(step, g.Glob)
 		}
 		steps = append(steps, step)
 	}
 	if c.tempDir != "" {
-		step := []string{"stage_files", c.tempDir} //nolint:prealloc // it is short
-		for _, f := range c.staged {
-			step = append(step, string(f.how), f.from, f.to)
-		}
-		steps = append(steps, []string{"remove_temp", c.tempDir}, step)
+		steps = append(steps, []string{"remove_temp", c.tempDir})
+	}
+	if c.staged != nil {
+		steps = append(steps, append([]string{"stage_files"}, slices.Concat(stageSteps(c.staged)...)...))
 	}
 	return steps
 }

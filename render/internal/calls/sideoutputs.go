@@ -26,12 +26,12 @@ type sideOutput struct {
 func (c *callBuilder) addSideOutputs() {
 	for _, field := range []ic.Field{ic.FieldArtifacts, ic.FieldPolicy} {
 		if f := c.findExtraFlag(ic.FlagPolicy); f != nil && field == ic.FieldPolicy {
-			c.sideOutputs = append(c.sideOutputs, sideOutput{f.value, field, f.at, true})
+			c.sideOutputs = append(c.sideOutputs, sideOutput{f.Value, field, f.At, true})
 			continue
 		}
-		for _, config := range c.chain.configs {
-			if n := field.In(config.root); n != nil {
-				dir := relpath.Resolve(config.dir, n.Value)
+		for _, config := range c.chain.Configs {
+			if n := field.In(config.Root); n != nil {
+				dir := relpath.Resolve(config.Dir, n.Value)
 				c.sideOutputs = append(c.sideOutputs, sideOutput{dir, field, labelOf(n), false})
 				break
 			}
@@ -48,7 +48,7 @@ func (c *callBuilder) addSideDirs() {
 			dir = filepath.Join(c.options.Configs, c.inBundle(dir))
 		}
 		if !strings.ContainsFunc(dir, breaksLine) {
-			c.call.sideDirs = append(c.call.sideDirs, argPath(dir))
+			c.call.sideDirs = append(c.call.sideDirs, relpath.Arg(dir))
 		}
 	}
 }

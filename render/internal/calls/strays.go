@@ -14,6 +14,7 @@ import (
 	"tailor/internal/source"
 	"tailor/render"
 	"tailor/render/bundle"
+	"tailor/render/internal/inputs"
 )
 
 // addStrayFiles finds the files that a user has put into the output directory, at a place where a call reads them
@@ -36,12 +37,12 @@ func (p *Planner) addStrayFiles(calls []Call, b *bundle.Bundle, report *diag.Rep
 				found[place] = p.unknownFiles(place, b, listed)
 			}
 			for _, name := range found[place] {
-				file := argPath(p.options.Configs, name)
+				file := relpath.Arg(p.options.Configs, name)
 				isSide := slices.ContainsFunc(sideDirs, func(dir string) bool { return relpath.IsWithin(file, dir) })
-				if isSide || c.isCopy(file) || c.isWatched(file) {
+				if isSide || isInput(c.inputs, file) {
 					continue
 				}
-				c.watched = append(c.watched, input{strayInput, name, file})
+				c.inputs.Files = append(c.inputs.Files, inputs.Input{Kind: inputs.Stray, Name: name, Path: file})
 				report.AddIn(c.Slug, diag.Warn(render.CodeNotReplaced, source.NewOutputPath(file).Whole(),
 					"`"+file+"` is not in the workspace, but the build will read it", "remove it, or move it to the sources"))
 			}
@@ -49,10 +50,10 @@ func (p *Planner) addStrayFiles(calls []Call, b *bundle.Bundle, report *diag.Rep
 	}
 }
 
-// isCopy reports whether the file name is the copy of one of the generated inputs.
-func (f *files) isCopy(name string) bool {
-	return slices.ContainsFunc(f.generated, func(g generatedInput) bool {
-		return g.copyPath != "" && generatedInput{path: g.copyPath, glob: g.glob}.contains(name)
+// isInput reports whether the file name is in list already, or is a copy of what is.
+func isInput(list inputs.List, name string) bool {
+	return slices.ContainsFunc(list.Files, func(in inputs.Input) bool {
+		return in.Path == name || in.Copy != "" && in.AtCopy().Contains(name)
 	})
 }
 

@@ -72,7 +72,7 @@ func (box *usersContainer) misses(name string) bool {
 // checkUsersMounts warns if a `docker run` line of the user does not mount the images, the configs or an input.
 // An image would be built for minutes, and then be deleted with the container.
 func (p *Planner) checkUsersMounts(drafts []*draft) []diag.Diagnostic {
-	box := parseUsersContainer(p.program.runArgs, p.workDir)
+	box := parseUsersContainer(p.program.runArgs, p.finder.WorkDir)
 	if p.program.runArgs == nil || box == nil {
 		return nil
 	}
@@ -90,9 +90,9 @@ func (p *Planner) checkUsersMounts(drafts []*draft) []diag.Diagnostic {
 		case c.configPath != "" && box.misses(c.configPath):
 			return warn("the directory of the configs", p.options.Configs)
 		}
-		for _, n := range d.call.needs {
-			if n.isRequired && n.copyPath == "" && box.misses(n.path) && exists(n.path) {
-				return warn(n.what, n.path)
+		for _, n := range d.call.inputs.Files {
+			if n.IsReadInPlace() && box.misses(n.Path) && exists(n.Path) {
+				return warn(n.What, n.Path)
 			}
 		}
 	}

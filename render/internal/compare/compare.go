@@ -3,14 +3,12 @@
 package compare
 
 import (
-	"cmp"
 	"context"
 	"maps"
 	"slices"
 	"strings"
 
 	"tailor/internal/diag"
-	"tailor/internal/ic"
 	"tailor/internal/revision"
 	"tailor/internal/source"
 	"tailor/internal/work"
@@ -99,21 +97,8 @@ func (s *Comparison) Affected(ctx context.Context, c Range) (*Effect, error) {
 	if err != nil || s.Failed() {
 		return nil, err
 	}
-	slugs, removed := affectedSince(from, to.Plan, to.Cells)
+	slugs, removed := affectedSince(from, to)
 	return &Effect{Slugs: slugs, Removed: removed}, nil
-}
-
-// affectedSince is like [diff.Affected] for cells, which are those of plan. But another `build.container` affects all
-// of them. It is no part of their digests, because it means nothing to an installed Image Customizer.
-func affectedSince(from *Side, plan *render.Plan, cells []diff.Cell) (affected, removed []string) {
-	affected, removed = diff.Affected(from.Cells, cells)
-	container := func(plan *render.Plan) string {
-		return cmp.Or(plan.Workspace().Settings.Container.Value, ic.Container)
-	}
-	if from.Plan != nil && plan != nil && container(from.Plan) != container(plan) {
-		affected, _ = diff.Affected(nil, cells)
-	}
-	return affected, removed
 }
 
 // Since renders past, a revision or a directory, and the working tree, and returns them as the two sides.
@@ -133,7 +118,7 @@ func (s *Comparison) affectedByFiles(ctx context.Context, w positionalArgs) (*Ef
 	if err != nil || s.Failed() {
 		return nil, err
 	}
-	reached := diff.Reached(d.Cells, d.Place, w.files)
+	reached := d.reached(d.Place, w.files)
 	for _, last := range slices.Sorted(maps.Keys(w.deleted)) {
 		earlier, err := s.usersIn(ctx, last, w.deleted[last], d)
 		if err != nil || s.Failed() {
@@ -159,7 +144,7 @@ func (s *Comparison) usersIn(ctx context.Context, last string, files []string, n
 	if past.Plan == nil {
 		return slugsOf(now.Cells), err
 	}
-	return diff.Reached(past.Cells, now.Place, files), err
+	return past.reached(now.Place, files), err
 }
 
 func slugsOf(cells []diff.Cell) []string {
@@ -191,10 +176,11 @@ func (s *Comparison) loadSides(ctx context.Context, c Range, w positionalArgs) (
 	if err := to.locateAndLoad(ctx); err != nil {
 		return nil, nil, err
 	}
-	if to.arg.Value != "" { // it is not the working tree
-		to.checkout = nil
+	var now *checkout
+	if to.arg.Value == "" { // it is the working tree
+		now = to.checkout
 	}
-	err = from.load(ctx, to.checkout)
+	err = from.load(ctx, now)
 	from.ignoreBrokenRevision(&to.report)
 	s.Report.Add(w.rewordUnknown(commonFaults(from, to))...)
 	return from, to, err
@@ -232,15 +218,14 @@ func commonFaults(from, to *Side) []diag.Diagnostic {
 	return both
 }
 
-// KeepChanged leaves only the cells in a plan that are new or have another digest than in since, a revision or a
-// directory.
+// KeepChanged leaves only the cells in a plan that are affected since a revision or a directory.
 func (s *Comparison) KeepChanged(ctx context.Context, plan *render.Plan, since render.Arg) error {
 	w := plan.Workspace()
 	from := s.newSide(since, true)
 	if err := from.locate(ctx); err != nil {
 		return err
 	}
-	o := bundle.Options{OutputDir: load.OutputDir(w), NoAssets: true, Conversions: true}
+	o := bundle.Options{OutputDir: load.OutputDir(w), NoAssets: true, Trees: true, Conversions: true}
 	now := s.trackWorkTree(ctx, w, &o)
 	cells, err := load.Cells(plan, o)
 	if err == nil {
@@ -250,7 +235,7 @@ func (s *Comparison) KeepChanged(ctx context.Context, plan *render.Plan, since r
 	if err != nil || s.Failed() {
 		return err
 	}
-	affected, _ := affectedSince(from, plan, cells)
+	affected, _ := affectedSince(from, &Side{Side: diff.Side{Cells: cells}, Plan: plan, checkout: now})
 	plan.Keep(load.SlugSet(affected))
 	return nil
 }

@@ -3,9 +3,8 @@
 #
 #   build-image.sh MODE SLUG IMAGE DIGEST [OPTION]... -- PROGRAM ARGUMENT...
 #
-# MODE is "check" to print "current", "restore" or the reason to build the image, "update" to act
-# on that answer, or "build" to build the image in any case. The mode "list" is for tailor clean,
-# see list_own_images. PROGRAM is text for a shell.
+# MODE is "check" to print the status of the image, "update" to act on that, "build" to build it in
+# any case, or "own" to run is_own_image on ARGUMENT for tailor clean. PROGRAM is text for a shell.
 # No path has a line break, so lists are split at line breaks.
 # shellcheck disable=SC2086 # the lists are meant to be split
 # shellcheck disable=SC2030,SC2031 # subshells set variables for themselves on purpose
@@ -47,17 +46,17 @@ expand() {
 #   source, copy   a generated path, and its copy among the configs
 #   generated      a generated path that has no copy
 #   stray          a file that the user has put among the configs
-#   file           any other path
+#   repodata, file the metadata behind a .repo file, or any other path
 add_input() { inputs=$inputs$1$IFS$2$IFS$3$IFS${4:--}$IFS; }
 
-# add_copy FROM TO [GLOB] adds a generated path that is copied to TO before the build.
+# add_copy FROM TO GLOB adds a generated path that is copied to TO before the build.
 add_copy() {
   name=$2/
   name=${name#"$configs"/}
   name=${name%/}
-  add_input source "${name:-.}" "$1" "${3-}"
-  case $stale in *"$IFS$2$IFS"*) ;; *) add_input copy "${name:-.}" "$2" "${3-}" ;; esac
-  copies=${copies}keep-newer$IFS$1$IFS$2$IFS${3-}$IFS
+  add_input source "${name:-.}" "$1" "$3"
+  case $stale in *"$IFS$2$IFS"*) ;; *) add_input copy "${name:-.}" "$2" "$3" ;; esac
+  copies=${copies}keep-newer$IFS$1$IFS$2$IFS$3$IFS
 }
 
 # add_program WORD adds the file that a word of PROGRAM names. sudo searches more directories.
@@ -107,13 +106,12 @@ while [ "$1" != -- ]; do
   --variable) add_variable "$2" ;;
   --given) add_given "$2" ;;
   --input) add_input "$2" "$3" "$4"; shift 2 ;;
-  --copy) add_copy "$2" "$3"; shift ;;
-  --copy-glob) add_copy "$2" "$3" "$4"; shift 2 ;;
+  --copy) add_copy "$2" "$3" "$4"; shift 2 ;;
   --pack) copies=${copies}overwrite$IFS$2$IFS$3$IFS$IFS; shift ;; # FROM TO: an image to copy
   --side) sides=$sides$2$IFS ;;            # DIR: gets the files to sign, or the SELinux policy
   --build-dir) build_dir=$2 ;;             # DIR: that of Image Customizer, unless it is in .build
   --temp) temp=$2 ;;                       # DIR: exists only while Image Customizer runs
-  --stage) staged=$staged$2$IFS$3$IFS$4$IFS; shift 2 ;; # HOW FROM TO: see stage_files
+  --stage) staged=$staged$2$IFS$3$IFS$4$IFS$5$IFS; shift 3 ;; # see stage_files
   --zstd) plain=$2 ;;                      # FILE: Image Customizer writes it, and zstd makes IMAGE of it
   --parent) parents=$parents$2$IFS ;;      # SLUG: this image is made from that cell
   --arch) arch=$2 runner=$3; shift ;;      # ARCH RUNNER: see check_arch

@@ -7,11 +7,15 @@ record_format="format 3"
 write_record() {
   text="$digest $call$IFS$record_format$IFS${1:+$1$IFS}$(describe_image "$image")"
   [ -z "$sides" ] || [ -n "$(missing_side)" ] || text="$text${IFS}sides - ."
-  mkdir -p "$cell" && store "$record" "$text" && store "$last_record" "$text"
+  mkdir -p "$cell" && { [ "${0##*/}" != .build-image.sh ] || store "$cell/ninja" "$text"; } &&
+    store "$record" "$text" && store "$last_record" "$text"
 }
 
 # is_recorded_image PATH succeeds if the file has the content that the build gave to the image.
-is_recorded_image() { [ "$(describe_image "$1")" = "$(grep -s "^image " "$record")" ]; }
+is_recorded_image() { [ -s "$record" ] && [ "$(describe_image "$1")" = "$(grep "^image " "$record")" ]; }
+
+# is_empty PATH succeeds if an image exists, but has not a single byte.
+is_empty() { [ -z "$(find -L "$1" -type f -size +0 2>&1)" ]; }
 
 # first_difference TEXT TEXT prints a line that only one of the texts has.
 first_difference() {
@@ -35,9 +39,8 @@ changed_input() {
   "") deleted_source ;;
   "base "*) echo "the base image changed" ;;
   "parent "* | "packed "*) echo "its parent ${name%%/*} changed" ;;
-  "program "*) printf "%s\n" "the program $name changed" ;;
+  "program "* | "variable "*) printf "%s\n" "the ${line%% *} $name changed" ;;
   "container "*) echo "the container changed" ;;
-  "variable "*) echo "the variable $name changed" ;;
   "rewritten "*) printf "%s\n" "$name changed during the last build" ;;
   "edited "*) printf "%s\n" "it was built from an edited $configs/$name" ;;
   "absent "*) printf "%s\n" "$name changed" ;;
@@ -46,7 +49,7 @@ changed_input() {
     has_name "$now" "$name" || verb="was deleted"
     has_name "$recorded" "$name" || verb="is new"
     printf "%s\n" "$name $verb" ;;
-  esac
+  esac | sed "s/^/input: /"
 }
 
 # Names a file that is gone from a generated directory, but whose copy copy_files has yet to remove.
@@ -64,10 +67,9 @@ deleted_source() {
 changed_call() {
   read -r first <"$1"
   case $first in
-  "$digest $call" | "$digest $old_call") ;;
-  "$digest "*) echo "the command or its flags changed" ;;
-  "$digest") ;;
-  *) echo "the config or one of its files changed" ;;
+  "$digest $call" | "$digest $old_call" | "$digest") ;;
+  "$digest "*) echo "call: the command or its flags changed" ;;
+  *) echo "digest: the config or one of its files changed" ;;
   esac
 }
 
@@ -76,22 +78,24 @@ changed_call() {
 # must be those of this image, and not of another name or of a build that failed.
 changed_output() {
   if ! is_recorded_image "$1"; then
-    echo "the image was modified"
+    echo "image: the image was modified"
+  elif is_empty "$1"; then
+    echo "image: the image is empty"
   elif ! grep -q "^sides " "$record"; then
     return
   elif [ -n "$(missing_side)" ]; then
-    printf "%s\n" "the files in $(missing_side) are missing"
+    printf "%s\n" "sides: the files in $(missing_side) are missing"
   elif ! cmp -s "$record" "$last_record" || [ -n "$(find $sides -newer "$unfinished" 2>/dev/null)" ]; then
-    echo "another build overwrote its files to sign or its SELinux policy"
+    echo "sides: another build overwrote its files to sign or its SELinux policy"
   fi
 }
 
 # reason_to_build PATH prints why the image at PATH is not current, or nothing if it is.
 reason_to_build() {
   if [ ! -e "$1" ]; then
-    if [ -s "$record" ]; then echo "the image is missing"; else echo "there is no image yet"; fi
+    if [ -s "$record" ]; then echo "image: the image is missing"; else echo "image: there is no image yet"; fi
   elif [ ! -s "$last_record" ]; then
-    echo "there is no record of its build"
+    echo "record: there is no record of its build"
   elif has_old_record && matches_old_record "$1"; then
     return
   elif [ -s "$record" ]; then
@@ -100,22 +104,21 @@ reason_to_build() {
     printf %s "${why:-$(changed_output "$1")}"
   else
     why=$(changed_call "$last_record")
-    echo "${why:-the image or one of its inputs changed}"
+    echo "${why:-record: the image or one of its inputs changed}"
   fi
 }
 
-# Prints "current", "restore" if the image that was set aside is current, or the reason to build.
+# Prints "current", "restore" if the image that was set aside is current, or "KEYWORD: REASON". The
+# keyword says what differs: "digest", "call", "input", "image", "sides" or "record".
 status() (
   [ ! -e "$image" ] || seen=$(summary)
   reason=$(reason_to_build "$image")
   if [ -z "$reason" ]; then
     [ -n "$scratch" ] || remember_current "$seen" 2>/dev/null
     echo current
-  elif [ -e "$previous" ]; then
-    reason=$(reason_to_build "$previous")
-    printf "%s\n" "${reason:-restore}"
   else
-    printf "%s\n" "$reason"
+    [ ! -e "$previous" ] || reason=$(reason_to_build "$previous")
+    printf "%s\n" "${reason:-restore}"
   fi
 )
 
@@ -136,22 +139,16 @@ remember_summary() {
 
 distrust_summary() { distrust_if_fresh "$cell/summary" "$3"; }
 
-# Prints "image" and "previous" if those files are what a build has left there. An old record has no
+# is_own_image PATH succeeds if the file is what a build has left there. An old record has no
 # checksum of the image, but was written after it.
-list_own_images() {
-  set -- image "$image" previous "$previous"
-  while [ $# != 0 ]; do
-    if [ -s "$record" ]; then
-      [ -e "$2" ] && is_recorded_image "$2" && echo "$1"
-    elif [ -s "$last_record" ] && has_old_record; then
-      [ -e "$2" ] && ! [ "$2" -nt "$last_record" ] && echo "$1"
-    fi
-    shift 2
-  done
+is_own_image() {
+  [ -e "$1" ] || return
+  ! is_recorded_image "$1" || return 0
+  [ ! -s "$record" ] && [ -s "$last_record" ] && has_old_record && ! [ "$1" -nt "$last_record" ]
 }
 
 case $mode in
 check) status; exit ;;
-list) list_own_images; exit 0 ;;
+own) is_own_image "$1"; exit ;;
 esac
 

@@ -59,25 +59,24 @@ remove_temp() (
   rm -rf "$1" 2>/dev/null || { chmod -R u+w "$1" && rm -rf "$1"; }
 )
 
-# stage_files DIR [HOW FROM TO]... fills the temporary directory of a build. HOW is "rendered" to copy
-# from among the configs, "source" to copy and follow links, "link" for a side output, or "zstd" to
-# decompress a base.
+# stage_files [HOW FROM DIR NAME]... fills the temporary directory of a build. HOW is "link" for a
+# side output, "zstd" to decompress a base, or the flags of cp; NAME is then a list like "a/b/c/".
 stage_files() (
-  mkdir -p "$1" || exit
-  shift
   while [ $# != 0 ]; do
-    mkdir -p "${3%/*}" || exit
-    case $1 in source) flags=-fpRL ;; *) flags=-fpRP ;; esac
-    if [ "$1" = link ]; then
-      (cd -P "${3%/*}" && mkdir -p -- "$2") && ln -s -- "$2" "$3"
-    elif [ "$1" = zstd ]; then
-      zstd -dq "$2" -o "$3" </dev/null
-    elif [ -d "$2" ]; then
-      mkdir -p "$3" && cp $flags "$2/." "$3"
-    elif [ -e "$2" ]; then
-      cp $flags "$2" "$3"
-    fi || exit
-    shift 3
+    how=$1 from=$2 dir=$3 name=$4
+    shift 4
+    mkdir -p "$dir" && case $how in
+    link) (cd -P "$dir" && mkdir -p -- "$from") && ln -s -- "$from" "$dir/$name" ;;
+    zstd) zstd -dq "$from" -o "$dir/$name" </dev/null ;;
+    *) (
+      set --
+      while [ -n "$name" ]; do
+        [ ! -e "$from/${name%%/*}" ] || set -- "$@" "$from/${name%%/*}"
+        name=${name#*/}
+      done
+      [ $# = 0 ] || cp "$how" "$@" "$dir"
+    ) ;;
+    esac || exit
   done
 )
 

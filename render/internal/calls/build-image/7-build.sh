@@ -77,34 +77,26 @@ make_copies() (
 
 # Ends the script if Image Customizer need not run, and otherwise sets "reason".
 exit_unless_outdated() {
-  reason="it was forced"
+  reason="forced: it was forced"
   [ "$mode" = build ] || reason=$(status)
-  case $reason in
-  current)
-    rm -f "$unfinished"
-    exit 0 ;;
-  restore)
-    remove "$image" && mv "$previous" "$image" || exit
-    rm -f "$unfinished"
-    status >/dev/null
-    say "restored $slug" restored
-    exit 0 ;;
-  esac
+  [ "$reason" != current ] || { rm -f "$unfinished"; exit 0; }
+  [ "$reason" = restore ] || return 0
+  remove "$image" && mv "$previous" "$image" || exit
+  rm -f "$unfinished"
+  status >/dev/null
+  say "restored $slug" restored
+  exit 0
 }
 
-# Frees the name of the image, and keeps the last good one.
-set_image_aside() {
-  if [ -e "$image" ] && ! is_leftover; then
-    remove "$previous" && mv "$image" "$previous"
-  else
-    remove "$image"
-  fi
-}
-
-# Succeeds if the file under the name of the image is what a killed build has left.
-is_leftover() {
-  if [ -e "$previous" ]; then ! is_recorded_image "$image"; else [ -e "$unfinished" ] && [ ! -s "$last_record" ]; fi
-}
+# Succeeds if a killed build has left the file under the name of the image: no slug has recorded it.
+is_leftover() (
+  [ -e "$previous" ] || { [ -e "$unfinished" ] && [ ! -s "$last_record" ]; } || exit
+  set +f
+  for record in "$state"/.cells/*/"${image##*/}.record"; do
+    set -f
+    ! is_recorded_image "$image" || exit
+  done
+)
 
 # Image Customizer refuses to start where a killed build has left its root directory. Something may
 # still be mounted there, so the build directory is only renamed.
@@ -144,11 +136,17 @@ give_to_user() {
   [ $# = 0 ] || as_user "$chown \"\$@\" >/dev/null 2>&1" "$@" </dev/null 3>&-
 }
 
+# Deletes the temporary files, and the copy that Image Customizer leaves of a bare-metal image.
+remove_scratch() {
+  [ -z "$temp" ] || remove_temp "$temp"
+  [ "${slug##*_}" != baremetal-image ] || [ "$leftover_mark" -nt "$image.raw" ] || rm -f "$image.raw"
+}
+
 # Ends a build that has failed or was interrupted.
 fail() {
   trap "" HUP INT TERM
   give_to_user
-  [ -z "$temp" ] || remove_temp "$temp"
+  remove_scratch
   remove "$image" && rm -f "$leftover_mark"
   [ -n "$log" ] || [ ! -e "$previous" ] || printf "%s\n" "$slug: the last good image is $previous" >&2
   exit "$1"
@@ -169,9 +167,10 @@ check_mounts "$slug" $mounted || exit
 [ -z "$made" ] || mkdir -p $made || exit
 [ -z "$log" ] || { : >"$log"; echo "building $slug"; }
 [ -z "$debug_log" ] || (umask 077 && rm -f "$debug_log" && : >"$debug_log") || exit # else root would own it
-say "building $slug: $reason" "building $reason"
+say "building $slug: ${reason#*: }" "building $reason"
 set_killed_build_aside
-set_image_aside || exit
+[ ! -e "$image" ] || is_leftover || { remove "$previous" && mv "$image" "$previous"; } || exit
+remove "$image" || exit
 
 # From here on, a failure leaves no image. After a signal, both shells wait for PROGRAM to end.
 trap "fail 130" HUP INT TERM
@@ -180,9 +179,10 @@ trap "fail 130" HUP INT TERM
 [ -s "$record" ] || printf "%s\n" "$workspace" >"$cell/${image##*/}.workspace"
 stamps=$(current_stamps)
 described=$(describe_inputs)
-[ -z "$temp" ] || { remove_temp "$temp" && stage_files "$temp" $staged; } || fail 1
+[ -z "$temp" ] || { remove_temp "$temp" && mkdir "$temp" && stage_files $staged; } || fail 1
 as_user "export TAILOR_IN_BUILD=1; { $program \"\$@\"$IFS} 4<&- 5<&- 6<&- 7>&- 8>&- 9>&-" "$@" </dev/null 3>&- ||
   fail $?
+! is_empty "${plain:-$image}" || { say "$slug: the image is empty" empty >&2; fail 1; }
 if [ -n "$plain" ] && [ -e "$plain" ]; then
   give_to_user
   zstd -q -T0 "$plain" -o "$plain.zst" </dev/null 3>&- || fail $?
@@ -191,7 +191,7 @@ fi
 trap "" HUP INT TERM # the rest takes seconds, and the image has taken minutes
 check_digest "$slug" "$digest" "$configs" "$versioned" || fail 1 # another render may have come between
 [ -n "$plain" ] || give_to_user
-[ -z "$temp" ] || remove_temp "$temp"
+remove_scratch
 [ -z "$cache" ] || touch "$mark"
 [ -e "$image" ] || { rm -f "$leftover_mark"; exit 0; }
 
