@@ -146,7 +146,12 @@ func (m *team) workOnBranches(topic string) {
 		m.git("switch", "-q", "main")
 	}
 	head := m.git("rev-parse", "HEAD")
+	changes := m.configChanges(kind, topic)
 	if m.combine(kind, topic) && m.succeeds("validate", "-q") {
+		if m.sourcesUndo(changes) {
+			m.require(!m.exportAfter("merged sources would undo a change of a config", true), "export undoes a change")
+			m.t.SkipNow()
+		}
 		isCopy := !strings.HasPrefix(kind, "merge")
 		if !strings.HasSuffix(kind, "--no-commit") {
 			m.t.Chdir(m.cloneOfBranch())
@@ -162,6 +167,34 @@ func (m *team) workOnBranches(topic string) {
 		m.discard(head)
 	}
 	m.git("switch", "-qC", "main")
+}
+
+// configChanges returns the diffs that main and topic bring to the configs which both have.
+func (m *team) configChanges(kind, topic string) (diffs string) {
+	ranges := []string{topic + "...main", "main..." + topic}
+	if kind == "cherry-pick" {
+		ranges[1] = topic + "^.." + topic
+	}
+	for _, commits := range ranges {
+		diff, _ := m.tryGit("diff", "-U0", "--no-renames", "--diff-filter=M", commits, "--", "app_*") // it may be the root
+		diffs += diff + "\n"
+	}
+	return diffs
+}
+
+// sourcesUndo reports whether the sources lack a line that a diff adds to a config, or have one that it removes.
+func (m *team) sourcesUndo(diff string) bool {
+	for _, file := range strings.Split(diff, "\n+++ b/")[1:] {
+		name, hunks, _ := strings.Cut(file+"\n", "\n")
+		rendered, hasCell := m.tailor("render", "-q", "--stdout", name)
+		for _, line := range regexp.MustCompile(`(?m)^([+-])( .*\n)`).FindAllStringSubmatch(hunks, -1) {
+			isRendered := strings.Contains(rendered, line[2])
+			if hasCell && isRendered == (line[1] == "-") && isRendered != strings.Contains(read(name), line[2]) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // combine brings main and topic together on the current branch, and reports whether git had no conflict.
