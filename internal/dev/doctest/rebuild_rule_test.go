@@ -22,7 +22,7 @@ import (
 
 var histories = flag.Int("histories", long.Rounds(1, 4), "how many histories TestRebuildRule plays")
 
-// ruleWorkspace has a parent with an optional file, two children with every kind of input, and an image that packs the
+// ruleWorkspace has a parent that may be staged, two children with every kind of input, and an image that packs the
 // parent. The stand-in writes all that it reads into the image, and then a serial number, because no two real builds
 // give the same bytes. It refuses to start where it was killed, as Image Customizer does.
 const ruleWorkspace = `
@@ -42,9 +42,12 @@ base
 name: core
 matrix: { arch: [amd64, arm64] }
 base: { path: ../base.raw }
+assets: [site.pem]
 config: { scripts: { postCustomization: [{ path: setup.sh }] } }
 -- core/by-arch/arm64.yaml --
 base: { $set: { path: ../arm64.raw } }
+-- core/site.pem --
+site
 -- core/setup.sh --
 cp /_imageconfigs/debug.pub /root || :
 -- core/debug.pub --
@@ -87,11 +90,10 @@ echo half >"$image"
 [ -z "$KILL" ] || { mkdir -p "$root/usr"; kill -KILL 0; }
 dir=${config%/*}
 case $dir in
-*/core) set -- "$dir"/setup.sh "$dir"/debug.pu[b] ;;
+*/core) set -- "$dir"/setup.sh "$dir"/site.pem $(ls "$dir"/debug.pub) $(sed -n "s,.*source: ,$dir/,p" "$config") ;;
 */hub) set -- "$rpms"/*.rpm "$dir"/overlay/* "$dir"/dist/agent ;;
 */setup) set -- out/artifacts/core_amd64_raw.raw ;;
 esac
-[ "$2" != "$dir/debug.pu[b]" ] || set -- "$1"
 ! grep -q broken "$config" && sed -n 's/^ *hostname: //p' "$config" >"$image" && cat "$base" "$@" >>"$image" || exit 1
 echo "made by VERSION" >>"$image"
 echo "serial $$ $(date +%s)" >>"$image"
@@ -135,6 +137,14 @@ var ruleSteps = map[string]func(h *history){
 	"a typo, undone":     (*history).makeTypo,
 	"a missing base":     func(h *history) { h.hide("base.raw") },
 	"a missing agent":    func(h *history) { h.hide("hub/dist/agent") },
+	"staging on or off":  (*history).toggleStaging,
+	"a file above":       func(h *history) { h.put("../motd", "motd "+h.unique()+"\n") },
+	"a listed asset":     func(h *history) { h.put("core/site.pem", "site "+h.unique()+"\n") },
+	"only a new parent":  (*history).buildNewParent,
+	"clean":              func(h *history) { h.clean("", `.`) },
+	"clean the parent":   func(h *history) { h.clean("core", `^core`) },
+	"clean a version":    func(h *history) { h.clean("--set version=1", `-1\.raw`) },
+	"clean the old":      (*history).cleanOld,
 	"a kill":             func(h *history) { h.kill(false) },
 	"a kill, and undone": func(h *history) { h.kill(true) },
 }
@@ -180,7 +190,11 @@ func newHistory(t *testing.T, seed uint64) *history {
 		t.Fatal(err)
 	}
 	h.install("1")
-	h.run("git init -q && git add -A && git commit -qm first && git branch other")
+	if seed%2 == 0 {
+		h.toggleStaging()
+	}
+	h.put("../motd", "motd\n")
+	h.run("git init -q .. && git add . && git commit -qm first && git branch other")
 	return h
 }
 
@@ -203,7 +217,7 @@ func (h *history) toggle(name string) {
 
 // switchBranch commits, and checks out the other branch. That writes the files which differ with new times.
 func (h *history) switchBranch() {
-	h.run("git add -A && git commit -q --allow-empty -m step-" + h.unique() + " && " +
+	h.run("git add . && git commit -q --allow-empty -m step-" + h.unique() + " && " +
 		`git checkout -q "$(git branch --format='%(refname:short)' --no-contains | head -n 1)"`)
 }
 
@@ -213,6 +227,46 @@ func (h *history) makeTypo() {
 	h.setHostname("broken")
 	h.mustFail("")
 	h.put(fragment, text)
+}
+
+// stagingFragment names a file above the workspace, if it exists.
+const stagingFragment = "core/by-arch/amd64.yaml"
+
+func (h *history) toggleStaging() {
+	if os.Remove(h.path(stagingFragment)) != nil {
+		h.put(stagingFragment, "config: { os: { additionalFiles: [{ source: ../../motd, destination: /motd }] } }\n")
+	}
+}
+
+func (h *history) buildNewParent() {
+	h.put("core/site.pem", "parent "+h.unique()+"\n")
+	h.mustBuild(ruleCells[0])
+}
+
+// clean runs that command, which must delete exactly the good images whose names match a pattern.
+func (h *history) clean(args, pattern string) {
+	h.run("tailor clean " + args)
+	for name := range h.good {
+		if !regexp.MustCompile(pattern).MatchString(name) {
+			continue
+		}
+		delete(h.good, name)
+		if left, _ := filepath.Glob(h.path("artifacts/*" + name)); left != nil {
+			h.fatalf("clean %s has left %v", args, left)
+		}
+	}
+	h.checkImages(nil, "clean "+args)
+}
+
+// cleanOld builds a new version, breaks its next build, and deletes all other versions but the default.
+func (h *history) cleanOld() {
+	h.version = "new" + h.unique()
+	h.mustBuild("")
+	h.makeTypo()
+	old := slices.DeleteFunc(slices.Collect(maps.Keys(h.good)), func(name string) bool {
+		return !strings.HasPrefix(name, "hub") || regexp.MustCompile(`-(0|`+h.version+`)\.raw`).MatchString(name)
+	})
+	h.clean("--old", "^("+strings.Join(old, "|")+")$")
 }
 
 // hide builds while an input is missing.
@@ -245,7 +299,10 @@ func (h *history) want(slug string) string {
 	patterns := []string{"artifacts/core_amd64_raw.raw", "hub/rpms/*", "hub/overlay/*", "hub/dist/agent"}
 	switch slug {
 	case "core_amd64_raw":
-		patterns = []string{"base.raw", "core/setup.sh", "core/debug.pub"}
+		patterns = []string{"base.raw", "core/setup.sh", "core/site.pem", "core/debug.pub"}
+		if _, err := os.Stat(h.path(stagingFragment)); err == nil {
+			patterns = append(patterns, "../motd")
+		}
 	case "setup_amd64_raw":
 		patterns = []string{"base.raw", "artifacts/core_amd64_raw.raw"}
 	case "hub_home_amd64_raw":
@@ -254,7 +311,7 @@ func (h *history) want(slug string) string {
 	for _, pattern := range patterns {
 		names, _ := filepath.Glob(h.path(pattern))
 		for _, name := range names {
-			text.WriteString(h.read(strings.TrimPrefix(name, h.dir)))
+			text.WriteString(h.read(strings.Replace(name, filepath.Dir(h.dir), "..", 1)))
 		}
 	}
 	return text.String() + "made by " + h.release + "\n"

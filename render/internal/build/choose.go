@@ -101,15 +101,14 @@ func (c *cleaner) keepInputs(cells []*recordedCell, images []*recordedImage) {
 			continue
 		}
 		path := filepath.Join(c.Images, image.name)
-		broken := c.survey().Broken
 		reader, _ := c.survey().Reader(path)
 		switch {
 		case reader != "":
 			c.Notify("keeping `" + path + "`, because " + reader + " reads it")
 		case lastReaders[image.name] != "":
 			c.Notify("keeping `" + path + "`, because " + lastReaders[image.name] + " was built from it")
-		case broken != "":
-			c.Notify("keeping `" + path + "`, because " + broken + " has errors and might read it")
+		case c.survey().HasErrors:
+			c.Notify("keeping `" + path + "`, because a cell that has errors might read it")
 		default:
 			continue
 		}

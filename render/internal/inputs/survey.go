@@ -2,7 +2,6 @@ package inputs
 
 import (
 	"tailor/internal/diag"
-	"tailor/matrix"
 	"tailor/render"
 	"tailor/render/bundle"
 )
@@ -13,8 +12,8 @@ type Survey struct {
 
 	// Sources are the files that the configs are made from.
 	Sources bundle.FileSet
-	// Broken names a cell that has errors, so that its inputs are unknown, or is "".
-	Broken string
+	// HasErrors says that the inputs of some cells are unknown.
+	HasErrors bool
 }
 
 // Survey renders all cells of the workspace, and reports nothing.
@@ -25,18 +24,15 @@ func (f *Finder) Survey() Survey {
 	defer func() { *w.Report() = saved }()
 
 	s := Survey{Index: f.NewIndex()}
-	var all render.Selection
+	all := render.Selection{Faults: &diag.Report{}} // a skipped cell must be named
 	for _, img := range w.Images {
 		for _, cell := range w.Evaluate(img) {
-			if len(cell.Outputs) == 0 {
-				s.Broken = matrix.Stem(img.Name, cell.Values)
-			}
+			s.HasErrors = s.HasErrors || len(cell.Outputs) == 0
 			for _, o := range cell.Outputs {
 				all.Slugs = append(all.Slugs, render.Arg{Value: o.Slug})
 			}
 		}
 	}
-	isRendered := map[string]bool{}
 	b, err := bundle.Collect(w, w.Plan(all), &diag.Report{}, bundle.Options{
 		OutputDir: f.configs, NoAssets: true, CheckOnly: true, Trees: true, Conversions: true, ForBuild: true, Brief: true,
 	})
@@ -45,14 +41,8 @@ func (f *Finder) Survey() Survey {
 		s.Sources = b.Sources
 		for i := range b.Configs {
 			s.Add(f.Of(&b.Configs[i]))
-			isRendered[b.Configs[i].Output.Slug] = true
 		}
 	}
-	for _, slug := range all.Slugs {
-		if !isRendered[slug.Value] {
-			s.Broken = slug.Value
-			break
-		}
-	}
+	s.HasErrors = s.HasErrors || err != nil || w.Report().Errors() > 0
 	return s
 }
