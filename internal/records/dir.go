@@ -69,7 +69,9 @@ func (d Dir) NinjaScript() string { return d.Join(recordDir, ".build-image.sh") 
 
 // SharedCaches returns the cache of checksums and the marks of all downloads.
 func (d Dir) SharedCaches() []string {
-	return pathsIn(d.Records(), func(name string) bool { return name == sumCache || strings.HasPrefix(name, fetchedPrefix) })
+	return pathsIn(d.Records(), func(name string) bool {
+		return name == sumCache || strings.HasPrefix(name, fetchedPrefix)
+	})
 }
 
 // CachedSums returns the files that cache the checksums of the image called name.

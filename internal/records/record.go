@@ -16,8 +16,7 @@ type Record string
 // Digest returns the digest of the config, or "" if r is no record.
 func (r Record) Digest() string {
 	const length = 2 * sha256.Size
-	if len(r) <= length || !strings.Contains(" \n", string(r[length])) ||
-		strings.Trim(string(r[:length]), "0123456789abcdef") != "" {
+	if strings.IndexAny(string(r), " \n") != length || strings.Trim(string(r[:length]), "0123456789abcdef") != "" {
 		return ""
 	}
 	return string(r[:length])

@@ -43,7 +43,8 @@ func (p problem) isOutside() bool { return p.code == render.CodeAssetOutside || 
 // notInDigestMessage returns the message that the file of p does not affect the digest.
 func (p problem) notInDigestMessage() string {
 	if p.isOutside() {
-		return "`tailor affected` and `--changed-since` will miss changes to `" + p.shown + "`, because " + p.reason
+		return "`tailor affected` and `--changed-since` will miss changes to `" + p.shown + "` unless git tracks it, " +
+			"because " + p.reason
 	}
 	return "changes to `" + p.shown + "` will not trigger a rebuild, because " + p.reason
 }

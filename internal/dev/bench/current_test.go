@@ -9,17 +9,17 @@ import (
 // baseline is the last release that did not check keys.
 const baseline = "c01ae38"
 
-// lastByTimes is the last release that compared large files by their sizes and times, and so never read them.
-const lastByTimes = "81deb9f1"
+// lastRelease is the release that must not find current images faster.
+const lastRelease = "20848f74"
 
 // BenchmarkCurrent measures how long `tailor build` and make take to find that 100 images are current, beside the same
-// with lastByTimes. A stand-in for Image Customizer builds them. It needs the history of the repository.
+// with lastRelease. A stand-in for Image Customizer builds them. It needs the history of the repository.
 func BenchmarkCurrent(b *testing.B) {
 	const image = "name: hub\nbase: { path: base.vhdx }\n" +
 		"matrix: { a: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9], b: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9] }\n"
 	const plain = `config: { os: { hostname: "hub-${a}-${b}" } }`
 	tailor := program(b)
-	old := released(b, lastByTimes)
+	old := released(b, lastRelease)
 	b.Setenv("TAILOR_IC_ARCH", "amd64")
 	for _, tt := range []struct {
 		name, rest string

@@ -166,9 +166,14 @@ func (c *cleaner) deleteRest(ctx context.Context, cell *recordedCell, images []*
 			c.deleteState(ctx, c.dir.CachedSums(image.name)...)
 		}
 	}
-	if keepsBuild || cell.isShared {
-		return
+	if !keepsBuild && !cell.isShared {
+		c.deleteCell(ctx, cell, isEmpty)
 	}
+}
+
+// deleteCell deletes the logs and the scratch files of cell. isEmpty says that none of its images remains, so that its
+// last records can follow.
+func (c *cleaner) deleteCell(ctx context.Context, cell *recordedCell, isEmpty bool) {
 	c.deleteLogs(ctx, cell.Slug)
 	for _, dir := range cell.ScratchDirs() {
 		isEmpty = c.delete(ctx, dir) && isEmpty

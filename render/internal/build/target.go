@@ -51,7 +51,8 @@ func newTarget(cell *render.Cell, o render.Output) *Target {
 	}
 	extension := ic.Extension(o.Format)
 	t.patterns[0] = strings.TrimSuffix(plainName(name), extension) + extension
-	t.patterns[1] = template.ExpandKnown(t.patterns[0], func(param string) (string, bool) { return "", t.value(param) == "" })
+	dropEmpty := func(param string) (string, bool) { return "", t.value(param) == "" }
+	t.patterns[1] = template.ExpandKnown(t.patterns[0], dropEmpty)
 	return t
 }
 

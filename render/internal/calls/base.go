@@ -18,10 +18,7 @@ const baseHelp = "write `base:` with one of `path: FILE`, `ref: NAME`, `image: N
 
 // addBaseFlags adds the flags for the base image.
 func (c *callBuilder) addBaseFlags() {
-	var n *yamltree.Node
-	for _, key := range []string{"path", "ref", "oci", "azureLinux", "image", "cell"} {
-		n = cmp.Or(n, yamltree.NonNull(c.Base, key))
-	}
+	n := baseValue(c.Base)
 	base := c.Cell.ResolvedBase()
 	c.call.base = c.finder.BaseOf(c.call.config, c.chain, c.extraFlags)
 	c.baseAt = c.call.base.At
@@ -52,6 +49,14 @@ func (c *callBuilder) addBaseFlags() {
 	if n != nil && c.op.Accepts(ic.FlagImageFile) {
 		c.checkOverriddenInput(n)
 	}
+}
+
+// baseValue returns the value in `base` that names the base image, or nil.
+func baseValue(base *yamltree.Node) (n *yamltree.Node) {
+	for _, key := range []string{"path", "ref", "oci", "azureLinux", "image", "cell"} {
+		n = cmp.Or(n, yamltree.NonNull(base, key))
+	}
+	return n
 }
 
 // checkIgnoredBaseKeys warns of an `output` without an `image`, and of an `arch` that has no effect beside one.

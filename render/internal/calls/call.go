@@ -104,7 +104,7 @@ func (c *callBuilder) withArgs(program, effective, buildDir string) Call {
 	if call.configPath != "" {
 		args = append(args, ic.FlagConfig, call.configArg())
 	}
-	var flags, effectiveFlags []string
+	var flags, effectiveFlags []string //nolint:prealloc // their lengths vary
 	for _, f := range c.extraFlags {
 		flags = append(flags, f.Words...)
 		effectiveFlags = append(effectiveFlags, effectiveWords(f)...)

@@ -48,7 +48,8 @@ func CheckInputs(l *List, isDryRun bool, isRemoved func(name string) bool, repor
 
 // checkedInputs returns the inputs whose absence is reported, the required ones first.
 func checkedInputs(list inputs.List) []inputs.Input {
-	checked := slices.DeleteFunc(slices.Clone(list.Files), func(in inputs.Input) bool { return in.Need == inputs.Unchecked })
+	isUnchecked := func(in inputs.Input) bool { return in.Need == inputs.Unchecked }
+	checked := slices.DeleteFunc(slices.Clone(list.Files), isUnchecked)
 	slices.SortStableFunc(checked, func(a, b inputs.Input) int { return cmp.Compare(b.Need, a.Need) })
 	return checked
 }

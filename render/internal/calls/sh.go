@@ -36,35 +36,40 @@ func (l *List) printShell(w io.Writer) {
 		fmt.Fprintln(w, "mkdir -p", shell.Quote(l.options.images().BuildDirs()))
 	}
 	for _, c := range l.Calls {
-		for _, step := range l.setupSteps(c) {
-			fmt.Fprintln(w, shell.Join(step), "|| exit")
-		}
-		if c.isDir { // Image Customizer would keep the files of an earlier build. One that root owns can only be renamed.
-			fmt.Fprintf(w, "rm -rf %s 2>/dev/null || mv %[1]s %[1]s.old.$$\n", shell.Quote(c.Output))
-		}
-		if c.uncompressed != "" {
-			fmt.Fprintln(w, "mkdir -p", shell.Quote(c.tempDir))
-		}
-		if c.container.outputDirs != nil {
-			fmt.Fprintln(w, "mkdir -p", shell.Join(c.container.outputDirs))
-		}
-		call := l.programOf(c) + " " + shell.Join(c.Args) + " </dev/null"
-		if chown, owned := l.chownCommand(c); owned != nil { // also after a failure
-			call += " && t_status=0 || t_status=$?\n" + chown + " " + shell.Join(owned) + " 2>/dev/null || :\n" +
-				`[ "$t_status" = 0 ] || exit "$t_status"`
-		}
-		fmt.Fprintln(w, call)
-		if second := records.SecondFile(c.Slug, c.outputArg()); second != "" {
-			fmt.Fprintln(w, "rm -f", shell.Quote(second))
-		}
-		if c.uncompressed != "" { // the image appears only when it is complete
-			compressed := shell.Quote(c.uncompressed + ic.ZstdExtension)
-			fmt.Fprintln(w, "zstd -q -T0", shell.Quote(c.uncompressed), "-o", compressed, "</dev/null")
-			fmt.Fprintln(w, "mv -f", compressed, shell.Quote(c.Output))
-		}
-		if c.tempDir != "" {
-			fmt.Fprintln(w, "remove_temp", shell.Quote(c.tempDir))
-		}
+		l.printShellCall(w, c)
+	}
+}
+
+// printShellCall writes the commands that build the image of c.
+func (l *List) printShellCall(w io.Writer, c Call) {
+	for _, step := range l.setupSteps(c) {
+		fmt.Fprintln(w, shell.Join(step), "|| exit")
+	}
+	if c.isDir { // Image Customizer would keep the files of an earlier build. One that root owns can only be renamed.
+		fmt.Fprintf(w, "rm -rf %s 2>/dev/null || mv %[1]s %[1]s.old.$$\n", shell.Quote(c.Output))
+	}
+	if c.uncompressed != "" {
+		fmt.Fprintln(w, "mkdir -p", shell.Quote(c.tempDir))
+	}
+	if c.container.outputDirs != nil {
+		fmt.Fprintln(w, "mkdir -p", shell.Join(c.container.outputDirs))
+	}
+	call := l.programOf(c) + " " + shell.Join(c.Args) + " </dev/null"
+	if chown, owned := l.chownCommand(c); owned != nil { // also after a failure
+		call += " && t_status=0 || t_status=$?\n" + chown + " " + shell.Join(owned) + " 2>/dev/null || :\n" +
+			`[ "$t_status" = 0 ] || exit "$t_status"`
+	}
+	fmt.Fprintln(w, call)
+	if second := records.SecondFile(c.Slug, c.outputArg()); second != "" {
+		fmt.Fprintln(w, "rm -f", shell.Quote(second))
+	}
+	if c.uncompressed != "" { // the image appears only when it is complete
+		compressed := shell.Quote(c.uncompressed + ic.ZstdExtension)
+		fmt.Fprintln(w, "zstd -q -T0", shell.Quote(c.uncompressed), "-o", compressed, "</dev/null")
+		fmt.Fprintln(w, "mv -f", compressed, shell.Quote(c.Output))
+	}
+	if c.tempDir != "" {
+		fmt.Fprintln(w, "remove_temp", shell.Quote(c.tempDir))
 	}
 }
 

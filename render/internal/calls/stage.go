@@ -123,8 +123,8 @@ func (c *callBuilder) sideLinks(files []stagedFile) (links []stagedFile) {
 	return links
 }
 
-// stageSteps returns the arguments of stage_files. One step copies many files of a directory, because a process for each
-// would take most of the time.
+// stageSteps returns the arguments of stage_files. One step copies many files of a directory, because a process for
+// each would take most of the time.
 func stageSteps(files []stagedFile) (steps [][]string) {
 	const maxNameBytes = 2000
 	isDone := map[stagedFile]bool{}

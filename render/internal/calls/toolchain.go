@@ -8,7 +8,7 @@ import (
 	"tailor/render/internal/inputs"
 )
 
-// This file checks the container that the workspace names. `toolchains` and `toolchain` are keys of the original tailor.
+// This file checks the container that the workspace names.
 
 const toolchainKey = "toolchain"
 
@@ -21,7 +21,7 @@ func DefaultContainer(w *render.Workspace) string {
 }
 
 // chooseContainer returns the container image that the workspace names for the call, and when the engine should pull
-// it. Each is "" for the default. It reports an unknown toolchain, because any other container could give another image.
+// it. Each is "" for the default. It reports an unknown toolchain, because another container could give another image.
 func (c *callBuilder) chooseContainer() (image, pull string) {
 	named := c.call.inputs.Container
 	switch {

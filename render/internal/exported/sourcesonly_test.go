@@ -170,16 +170,16 @@ func (m *team) workOnBranches(topic string) {
 }
 
 // configChanges returns the diffs that main and topic bring to the configs which both have.
-func (m *team) configChanges(kind, topic string) (diffs string) {
+func (m *team) configChanges(kind, topic string) string {
 	ranges := []string{topic + "...main", "main..." + topic}
 	if kind == "cherry-pick" {
 		ranges[1] = topic + "^.." + topic
 	}
-	for _, commits := range ranges {
-		diff, _ := m.tryGit("diff", "-U0", "--no-renames", "--diff-filter=M", commits, "--", "app_*") // it may be the root
-		diffs += diff + "\n"
+	diffs := make([]string, len(ranges))
+	for i, commits := range ranges {
+		diffs[i], _ = m.tryGit("diff", "-U0", "--no-renames", "--diff-filter=M", commits, "--", "app_*") // may be the root
 	}
-	return diffs
+	return strings.Join(diffs, "\n")
 }
 
 // sourcesUndo reports whether the sources lack a line that a diff adds to a config, or have one that it removes.

@@ -33,7 +33,7 @@ func (c *collector) add(in Input) {
 	}
 }
 
-// addPacked adds the images of the parents other than the base, and returns the bundle paths at which config reads them.
+// addPacked adds the images of the parents other than the base, and returns the bundle paths where config reads them.
 func (c *collector) addPacked(config *bundle.Config) (places []string) {
 	for _, parent := range config.MadeFrom() {
 		if parent.IsBase {
