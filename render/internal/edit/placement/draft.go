@@ -80,7 +80,8 @@ type Cell struct {
 	records []editRecord              // of the edits that were made for it
 	moved   map[string]*yamltree.Node // items removed for a move, with names not filled in, by their data
 	// templates has, for a scalar of Want that was edited or moved, the scalar of the sources that it comes from.
-	templates map[*yamltree.Node]*yamltree.Node
+	templates  map[*yamltree.Node]*yamltree.Node
+	movedLines lineTemplates
 }
 
 // Open returns a draft of the sources in set. The files in readOnly are never edited. w must have been opened from set,

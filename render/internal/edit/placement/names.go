@@ -38,7 +38,14 @@ func (d *Draft) assignments(ch *change, s site) []assignment {
 	if ch.old.Via != nil {
 		given = ch.old.Via.Params
 	}
-	return d.solveTemplate(ch.cell.merged, given, assignment{site: s, value: ch.goal})
+	var all []assignment
+	for _, a := range d.solveTemplate(ch.cell.merged, given, assignment{site: s, value: ch.goal}) {
+		if restored := ch.cell.withMovedLines(a.value, ch.goal); a.node == s.node && restored != a.value {
+			all = append(all, assignment{site: s, value: restored})
+		}
+		all = append(all, a)
+	}
+	return all
 }
 
 // paramAssignments returns the assignments to params that make a change.
@@ -140,7 +147,7 @@ func keepNames(old []piece, now *yamltree.Node) *yamltree.Node {
 			done = end
 		}
 	}
-	kept := restoreLines(old, text.String()+template.Escape(now.Value[done:]))
+	kept := linesOf(old).restore(text.String() + template.Escape(now.Value[done:]))
 	if now.Kind != yamltree.Scalar || template.Names(kept) == nil {
 		return nil
 	}
@@ -158,6 +165,9 @@ func locatePieces(pieces []piece, text string) []int {
 	}
 	done := 0
 	for i, p := range pieces {
+		if p.text == "" && i > 0 && starts[i-1] < 0 { // an empty value has a place only after its neighbor
+			continue
+		}
 		if before, after, ok := strings.Cut(text[done:], p.text); ok && (before == "" || !strings.Contains(after, p.text)) {
 			starts[i] = done + len(before)
 			done = len(text) - len(after)

@@ -77,7 +77,7 @@ func (ch *change) widenToUnnamedItem() *change {
 func (ch *change) valueForms() []*yamltree.Node {
 	if ch.old != nil && ch.goal != nil {
 		if n := keepNames(splitTemplate(ch.cell.merged.raw.At(ch.at), ch.cell.merged, nil), ch.goal); n != nil {
-			return []*yamltree.Node{n, spell.Literal(ch.goal)}
+			return []*yamltree.Node{ch.cell.withMovedLines(n, ch.goal), spell.Literal(ch.goal)}
 		}
 	}
 	return []*yamltree.Node{ch.sourceValue()}

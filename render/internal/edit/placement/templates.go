@@ -19,20 +19,23 @@ type removedTemplate struct {
 	by         *change
 }
 
-// findTemplates fills c.templates. It must run before the changes of c are made.
+// findTemplates fills c.templates and c.movedLines. It must run before the changes of c are made.
 func (c *Cell) findTemplates() {
 	c.templates = map[*yamltree.Node]*yamltree.Node{}
+	c.movedLines = lineTemplates{}
 	var removed []removedTemplate
 	var additions []*change
 	for _, ch := range c.changes {
 		if ch.old != nil && ch.goal != nil && ch.old.Kind == ch.goal.Kind {
 			c.templates[ch.goal] = c.merged.raw.At(ch.at)
+			c.addMovedLines(c.merged.raw.At(ch.at), ch.goal.Value)
 			continue
 		}
 		additions = append(additions, ch)
 		eachScalar(ch.at, ch.old, func(at yamltree.Path, n *yamltree.Node) {
 			if raw := c.merged.raw.At(at); raw.Has(yamltree.HasTemplate) {
-				removed = append(removed, removedTemplate{raw, n, nearestKey(at), ch})
+				removed = append(removed, removedTemplate{raw, n, last(keyPath(at)).Key, ch})
+				c.addMovedLines(raw, "")
 			}
 		})
 	}
@@ -40,7 +43,7 @@ func (c *Cell) findTemplates() {
 		eachScalar(ch.wanted, ch.goal, func(at yamltree.Path, n *yamltree.Node) {
 			best := 0
 			for _, t := range removed {
-				if score := t.likeness(ch, nearestKey(at), n); score > best {
+				if score := t.likeness(ch, last(keyPath(at)).Key, n); score > best {
 					best = score
 					c.templates[n] = t.raw
 				}
@@ -49,23 +52,29 @@ func (c *Cell) findTemplates() {
 	}
 }
 
-// likeness says how certainly n, which ch adds below key, is t in a new place. It is 0 if they are unrelated. Numbers
-// and booleans are often equal by chance, so they must keep their key or their map.
+// likeness says how certainly n, which ch adds below key, is t in a new place. It is 0 if they are unrelated. Values
+// are often equal by chance, so one with another key must stay in its map.
 func (t removedTemplate) likeness(ch *change, key string, n *yamltree.Node) int {
-	isEqual := yamltree.Equal(t.value, n)
-	isString := n.Type == yamltree.String
-	switch {
+	from := keyPath(t.by.at)
+	switch isEqual := yamltree.Equal(t.value, n); {
 	case isEqual && key == t.key:
 		return 3
-	case isEqual && (isString || !ch.isItem() && slices.Equal(parent(ch.at), parent(t.by.at))):
+	case isEqual && last(from).Key == t.key && slices.Equal(parent(from), parent(keyPath(ch.at))):
 		return 2
-	case isString && key == t.key && keepsHalf(t.value.Value, n.Value):
-		return 1
+	case key == t.key:
+		kept := keepNames(splitTemplate(t.raw, ch.cell.merged, nil), n)
+		if text := withoutNames(t.raw.Value); kept != nil && text != "" && keepsHalf(text, withoutNames(kept.Value)) {
+			return 1
+		}
 	}
 	return 0
 }
 
-// keepsHalf reports whether now has at least half of old, either in whole lines or at its start and its end.
+func withoutNames(text string) string {
+	return strings.TrimSpace(template.ExpandKnown(text, func(string) (string, bool) { return "", true }))
+}
+
+// keepsHalf reports whether now has at least half of old at its start and its end.
 func keepsHalf(old, now string) bool {
 	shorter := min(len(old), len(now))
 	start, end := 0, 0
@@ -75,13 +84,7 @@ func keepsHalf(old, now string) bool {
 	for start+end < shorter && old[len(old)-1-end] == now[len(now)-1-end] {
 		end++
 	}
-	inLines := 0
-	for line := range strings.Lines(old) {
-		if strings.Contains(now, line) {
-			inLines += len(line)
-		}
-	}
-	return 2*max(start+end, inLines) >= len(old)
+	return 2*(start+end) >= len(old)
 }
 
 // eachScalar calls visit for each scalar in n, which is at the path at and may be nil.
@@ -97,11 +100,12 @@ func eachScalar(at yamltree.Path, n *yamltree.Node, visit func(yamltree.Path, *y
 	}
 }
 
-func nearestKey(at yamltree.Path) string {
+// keyPath returns the path of the nearest key at or above at.
+func keyPath(at yamltree.Path) yamltree.Path {
 	for last(at).Index >= 0 {
 		at = parent(at)
 	}
-	return last(at).Key
+	return at
 }
 
 // withNames returns value, a part of c.Want, as a source must write it: escaped, and with the names of c.templates
@@ -115,32 +119,10 @@ func (c *Cell) withNames(value *yamltree.Node) *yamltree.Node {
 			unchanged := yamltree.NewString(raw.Value, raw.Style, n.Span)
 			for _, form := range []*yamltree.Node{unchanged, keepNames(splitTemplate(raw, c.merged, nil), n)} {
 				if filled, _ := c.merged.names.Fill(form, ""); yamltree.Equal(filled, n) {
-					return form
+					return c.withMovedLines(form, n)
 				}
 			}
 		}
-		return spell.Literal(n)
+		return c.withMovedLines(spell.Literal(n), n)
 	})
-}
-
-// restoreLines returns the template text, in which each line that old expands to has the names of old again.
-func restoreLines(old []piece, text string) string {
-	var raw, filled strings.Builder
-	for _, p := range old {
-		filled.WriteString(template.Escape(p.text))
-		if p.name == "" || p.text == "" || strings.Contains(p.text, "\n") {
-			raw.WriteString(template.Escape(p.text))
-		} else {
-			raw.WriteString(template.Ref(p.name))
-		}
-	}
-	rawLines := strings.Split(raw.String(), "\n")
-	filledLines := strings.Split(filled.String(), "\n")
-	lines := strings.Split(text, "\n")
-	for i, line := range lines {
-		if at := slices.Index(filledLines, line); at >= 0 && !slices.Contains(rawLines, line) {
-			lines[i] = rawLines[at]
-		}
-	}
-	return strings.Join(lines, "\n")
 }
