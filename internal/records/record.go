@@ -31,16 +31,34 @@ func (r Record) IsOld() bool { return r.Exists() && !strings.Contains(string(r),
 // HasEdits reports whether the image was built from rendered files that somebody had edited.
 func (r Record) HasEdits() bool { return strings.Contains(string(r), "\nedited ") }
 
-// Inputs returns the names of the files that the build has read, apart from parents and those of the digest.
-func (r Record) Inputs() (names []string) {
-	headings := []string{"base", "file", "stray", "rpms", "repodata", "tools"}
+// lines returns the value and the name of each line that has one of headings.
+func (r Record) lines(headings ...string) (lines []string) {
 	for line := range strings.SplitSeq(string(r), "\n") {
-		const columns = 3
-		if fields := strings.SplitN(line, " ", columns); len(fields) == columns && slices.Contains(headings, fields[0]) {
-			names = append(names, fields[2])
+		if heading, rest, _ := strings.Cut(line, " "); slices.Contains(headings, heading) {
+			lines = append(lines, rest)
 		}
 	}
+	return lines
+}
+
+// Inputs returns the names of the files that the build has read, apart from parents and those of the digest.
+func (r Record) Inputs() []string {
+	names := r.lines("base", "file", "stray", "rpms", "repodata", "tools")
+	for i, line := range names {
+		_, names[i], _ = strings.Cut(line, " ")
+	}
 	return names
+}
+
+// Parents returns keys for the content of the images that the build has read.
+func (r Record) Parents() []string { return r.lines("parent", "packed") }
+
+// AsParent returns a key that is among the [Record.Parents] of each image that was built from this image of slug.
+func (r Record) AsParent(slug string) string {
+	if lines := r.lines("image"); lines != nil {
+		return strings.Replace(lines[0], " .", " "+slug, 1)
+	}
+	return ""
 }
 
 // HasInput reports whether the build has read the input called name, or a file in it.

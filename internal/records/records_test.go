@@ -2,6 +2,7 @@ package records_test
 
 import (
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
@@ -43,6 +44,26 @@ func TestHasInput(t *testing.T) {
 	for name, want := range map[string]bool{"dist": true, "dist/agent": true, "dis": false, "agent": false} {
 		if r.HasInput(name) != want {
 			t.Errorf("%s: want %v", name, want)
+		}
+	}
+}
+
+func TestAsParent(t *testing.T) {
+	t.Parallel()
+	child := records.Record("packed 3-4 net/initrd\nparent 1-2 core\n")
+	for _, tt := range []struct {
+		slug   string
+		record records.Record
+		want   bool
+	}{
+		{"core", "image 1-2 .\n", true},
+		{"net", "image 3-4 ./initrd\n", true},
+		{"core", "image 5-6 .\n", false},
+		{"other", "image 1-2 .\n", false},
+		{"core", "", false},
+	} {
+		if slices.Contains(child.Parents(), tt.record.AsParent(tt.slug)) != tt.want {
+			t.Errorf("%+v does not hold", tt)
 		}
 	}
 }

@@ -2,6 +2,7 @@ package build
 
 import (
 	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 
@@ -12,6 +13,7 @@ import (
 	"tailor/internal/relpath"
 	"tailor/internal/source"
 	"tailor/render"
+	"tailor/render/bundle"
 	"tailor/render/internal/calls"
 	"tailor/render/internal/inputs"
 	"tailor/render/output"
@@ -46,7 +48,8 @@ func describeResult(name string, list *calls.List, images records.Dir) string {
 	if image, _ := records.ImageAround(os.DirFS("/"), strings.TrimPrefix(file, "/")); image != "" {
 		return "the image `" + relpath.FromCwd("/"+image) + "`"
 	}
-	if relpath.IsWithin(file, render.WithoutLinks(images.Records())) {
+	if relpath.IsWithin(file, render.WithoutLinks(images.Records())) ||
+		strings.HasPrefix(filepath.Base(file), bundle.Reserved) {
 		return "the records of the builds"
 	}
 	return ""

@@ -4,9 +4,9 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"tailor/internal/records"
+	"tailor/matrix"
 )
 
 // This file decides which images [Clean] may delete. In doubt, it keeps them.
@@ -32,6 +32,7 @@ func (c *cleaner) choose(cells []*recordedCell) (images []*recordedImage) {
 	}
 	if c.Old {
 		c.keepInputs(cells, images)
+		c.keepParents(cells, images)
 	}
 	return images
 }
@@ -54,12 +55,27 @@ func (c *cleaner) keptNames(cell *recordedCell) []string {
 	return nil
 }
 
-// hasSetValues reports whether the name of an image of cell certainly has the values of `--set`.
+// hasSetValues reports whether the name of an image of cell certainly has the values of `--set`. It must have each one
+// that is in the name of any selected image.
 func (c *cleaner) hasSetValues(cell *recordedCell, name string) bool {
-	if t := c.Targets[cell.Slug]; t != nil {
+	return c.anyTarget(func(t *Target) bool {
+		isOwn := t.output.Slug == cell.Slug
+		if !isOwn && c.Targets[cell.Slug] != nil || !t.mayHaveSetValues(name) || c.lacksSetParam(t) {
+			return false
+		}
+		if isOwn && !t.hasSetValues(name) {
+			c.Notify("keeping `" + filepath.Join(c.Images, name) + "`, because its name is ambiguous; set its other params too")
+		}
 		return t.hasSetValues(name)
-	}
-	return c.anyTarget(func(t *Target) bool { return t.hasSetValues(name) })
+	})
+}
+
+func (c *cleaner) lacksSetParam(t *Target) bool {
+	own := t.setParams()
+	return c.anyTarget(func(other *Target) bool {
+		return (c.IsSelected == nil || c.IsSelected(other.output.Slug)) &&
+			slices.ContainsFunc(other.setParams(), func(param string) bool { return !slices.Contains(own, param) })
+	})
 }
 
 // isOld reports whether `--old` may delete an image of cell, unless it is an input.
@@ -68,7 +84,14 @@ func (c *cleaner) isOld(cell *recordedCell, name string, isLatest bool) bool {
 		return false
 	}
 	return !c.anyTarget(func(t *Target) bool {
-		return t.hasName(name) || c.HasSet && t.mayHaveSetValues(name) || isLatest && c.isLastGoodFor(t, cell, name)
+		if t.hasName(name) || c.HasSet && t.mayHaveSetValues(name) {
+			return true
+		}
+		isLastGood := isLatest && c.isLastGoodFor(t, cell, name)
+		if isLastGood {
+			c.Notify("keeping the last image of the removed cell " + cell.Slug + ", because another cell could have its name")
+		}
+		return isLastGood
 	})
 }
 
@@ -80,38 +103,6 @@ func (c *cleaner) isLastGoodFor(t *Target, removed *recordedCell, name string) b
 		return t.readings(name, noParam) > 0
 	}
 	other, err := os.Stat(removed.LastRecordFile())
-	return (err != nil || !own.ModTime().After(other.ModTime())) && t.readings(name, t.isFromFragment) > 0
-}
-
-// keepInputs keeps those of images that a cell reads, or that its last build has read. That build may have had other
-// values of `--set`, or flags after `--`.
-func (c *cleaner) keepInputs(cells []*recordedCell, images []*recordedImage) {
-	lastReaders := map[string]string{} // by each element of a path, because a record does not say where its names start
-	for _, cell := range cells {
-		for _, name := range cell.Latest(cell.names) {
-			for element := range strings.SplitSeq(strings.Join(cell.InputsOf(name), "/"), "/") {
-				if c.isKept[name] && element != name {
-					lastReaders[element] = cell.Slug
-				}
-			}
-		}
-	}
-	for _, image := range images {
-		if c.isKept[image.name] || len(image.cell.Built([]string{image.name})) == 0 {
-			continue
-		}
-		path := filepath.Join(c.Images, image.name)
-		reader, _ := c.survey().Reader(path)
-		switch {
-		case reader != "":
-			c.Notify("keeping `" + path + "`, because " + reader + " reads it")
-		case lastReaders[image.name] != "":
-			c.Notify("keeping `" + path + "`, because " + lastReaders[image.name] + " was built from it")
-		case c.survey().HasErrors:
-			c.Notify("keeping `" + path + "`, because a cell that has errors might read it")
-		default:
-			continue
-		}
-		c.isKept[image.name] = true
-	}
+	return t.cell.Image.Name == matrix.Image(removed.Slug) &&
+		(err != nil || !own.ModTime().After(other.ModTime())) && t.readings(name, t.isFromFragment) > 0
 }

@@ -91,7 +91,7 @@ func Clean(ctx context.Context, w *render.Workspace, o CleanOptions, report *dia
 	cells := c.readCells()
 	images := c.choose(cells)
 	if c.isByName() && len(images) == 0 {
-		c.Notify("no image has the values of `--set` in its name")
+		c.Notify("`--set` selects only the images that have its values in their names")
 	}
 	c.verify(ctx, images, cells)
 	work.Begin(ctx, "deleting")

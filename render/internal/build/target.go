@@ -121,10 +121,15 @@ func (t *Target) readings(name string, isFixed func(param string) bool) (count i
 
 func noParam(string) bool { return false }
 
-// mayHaveSetValues reports whether name can be read as one of this image that has the values of `--set` in it.
-func (t *Target) mayHaveSetValues(name string) bool {
+// setParams returns the params of `--set` that are in the name of the image.
+func (t *Target) setParams() []string {
 	params := append(template.Names(t.patterns[0]), t.formatParams()...)
-	return slices.ContainsFunc(params, t.isSet) && t.readings(name, t.isSet) > 0
+	return slices.DeleteFunc(params, func(param string) bool { return !t.isSet(param) })
+}
+
+// mayHaveSetValues reports whether name can be read as one of this image that has the values of those params.
+func (t *Target) mayHaveSetValues(name string) bool {
+	return len(t.setParams()) > 0 && t.readings(name, t.isSet) > 0
 }
 
 // hasSetValues reports whether that is certain. With `${version}-${build}`, the version in `1.0-rc1-7` need not be 1.0.

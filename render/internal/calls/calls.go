@@ -236,9 +236,12 @@ func (p *Planner) List(b *bundle.Bundle, report *diag.Report) *List {
 	p.checkDirectoryOutputs(drafts, b, report)
 	list := &List{Calls: make([]Call, len(drafts)), options: p.options, program: p.program, finder: p.finder}
 	list.workspace, _ = filepath.Rel(p.finder.RealPath(p.options.Images), WorkspacePath(p.w)) // both are absolute
+	read := make([]inputs.List, len(drafts))
 	for i, d := range drafts {
 		list.Calls[i] = d.call
+		read[i] = d.call.inputs
 	}
+	p.finder.IgnoreWrittenRepoData(read)
 	p.addStrayFiles(list.Calls, b, report)
 	propagateVersioned(list.Calls)
 	if p.options.Format == "json" {

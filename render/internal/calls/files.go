@@ -28,7 +28,7 @@ type files struct {
 	tempDir      string       // has staged and uncompressed while the call runs; "" if there are none
 	staged       []stagedFile // see stage.go
 	stagedConfig string       // the copy of the config among them
-	stagingMark  string       // see [stagingMark]
+	stagingMark  string       // see [callBuilder.stagingMark]
 	uncompressed string       // the image before it is compressed, or ""
 	zstdAt       source.Span  // see [ZstdSetting]
 	buildDir     string       // the build directory below BuildDirBase, or ""

@@ -45,7 +45,7 @@ func (c *callBuilder) addStaging() {
 		return
 	}
 	named, listed := c.renderedInputs()
-	c.call.stagingMark = stagingMark(listed)
+	c.call.stagingMark = c.stagingMark(listed)
 	var files []stagedFile // `to` is a path in the bundle, until the depth is known
 	for _, name := range slices.Concat([]string{c.call.config.Path}, named, listed) {
 		files = append(files, stagedFile{copyRendered, relpath.Arg(c.options.Configs, name), path.Clean(name)})
@@ -97,9 +97,9 @@ func (c *callBuilder) renderedInputs() (named, listed []string) {
 }
 
 // stagingMark returns what staging adds to the hash of a call. It outdates the images of the releases that staged
-// nothing, or that left out listed assets.
-func stagingMark(listed []string) string {
-	if len(listed) > 0 {
+// nothing, or that left out listed assets, which only scripts read.
+func (c *callBuilder) stagingMark(listed []string) string {
+	if len(listed) > 0 && (c.chain.Get("scripts") != nil || c.chain.Incomplete) {
 		return " (staged with assets)"
 	}
 	return " (staged)"

@@ -158,17 +158,6 @@ func (c *collector) rpmSource(rpms Input) []Input {
 	return all
 }
 
-// dropWrittenRepoData removes the metadata of a directory that is also an RPM source itself, because each build writes
-// that anew.
-func (c *collector) dropWrittenRepoData() {
-	written := slices.DeleteFunc(slices.Clone(c.files), func(in Input) bool { return !in.IsWritten })
-	c.files = slices.DeleteFunc(c.files, func(in Input) bool {
-		return in.Kind == RepoData && slices.ContainsFunc(written, func(dir Input) bool {
-			return c.RealPath(dir.Path) == c.RealPath(filepath.Dir(in.Path))
-		})
-	})
-}
-
 // addOutsideBaseConfigs adds what the base configs with an absolute path name. The bundle does not read those.
 func (c *collector) addOutsideBaseConfigs(chain Chain) {
 	isRead := map[string]bool{}

@@ -43,7 +43,6 @@ func (f *Finder) WithFlags(config *bundle.Config, flags []Flag) List {
 	c.addFlagFiles(flags)
 	c.addRPMSources(config)
 	c.addOutsideBaseConfigs(chain)
-	c.dropWrittenRepoData()
 	return List{c.files, ContainerOf(f.w, config.Cell.Image), config}
 }
 

@@ -69,7 +69,7 @@ type Input struct {
 	IsWritten bool
 	// IsPattern is true for the directory of generated files that may match nothing.
 	IsPattern bool
-	// isCovered is true if other inputs stand for it in the record.
+	// isCovered is true if the record leaves it out, mostly because other inputs stand for it.
 	isCovered bool
 }
 
