@@ -64,7 +64,7 @@ func (c *cleaner) hasSetValues(cell *recordedCell, name string) bool {
 			return false
 		}
 		if isOwn && !t.hasSetValues(name) {
-			c.Notify("keeping `" + filepath.Join(c.Images, name) + "`, because its name is ambiguous; set its other params too")
+			c.Notify("keeping `" + c.dir.Join(name) + "`, because its name is ambiguous; set its other params too")
 		}
 		return t.hasSetValues(name)
 	})

@@ -2,6 +2,7 @@ package spell
 
 import (
 	"slices"
+	"strings"
 
 	"tailor/internal/items"
 	"tailor/internal/template"
@@ -37,13 +38,27 @@ func PairItems(old, now []*yamltree.Node) []items.Match {
 func isEditOf(old, now *yamltree.Node) bool {
 	differing := 0
 	for _, e := range items.PairEntries(old, now) {
-		if !yamltree.Equal(e.Old, e.New) {
-			differing++
-		} else if comesFromTemplate(e.Old) {
+		isEqual := yamltree.Equal(e.Old, e.New)
+		if comesFromTemplate(e.Old) && (isEqual || keepsPhrase(e.Old, e.New)) {
 			return true
+		}
+		if !isEqual {
+			differing++
 		}
 	}
 	return differing == 1 && now.Kind == yamltree.Map
+}
+
+// keepsPhrase reports whether now has two adjacent words of the text old, of which one has the value of a name.
+func keepsPhrase(old, now *yamltree.Node) bool {
+	words := strings.Fields(old.Value)
+	for i := 1; i < len(words) && now != nil; i++ {
+		phrase := words[i-1] + " " + words[i]
+		if strings.Contains(now.Value, phrase) && !strings.Contains(old.Span.Text(), phrase) {
+			return true
+		}
+	}
+	return false
 }
 
 // comesFromTemplate reports whether the source of any scalar in a rendered value has a `${NAME}`, or is in a part that
