@@ -43,6 +43,7 @@ done
 cat "${base:-/dev/null}" >"$image"
 eval "$HOOK"
 for name in $(sed -n 's/.*source: \([^ ,]*\).*/\1/p' "$config"); do cat "${config%/*}/$name"; done >>"$image"
+[ -s "$image" ] || echo nothing >"$image"
 basename "$image" .vhdx >>"$BUILD_STATE/log"
 `
 

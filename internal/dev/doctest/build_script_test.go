@@ -94,6 +94,7 @@ base: { path: base }
 -- ic --
 until [ "$1" = --output-image-file ]; do shift; done
 cat $(find out/dist -type f | sort) </dev/null >"$2" && echo g >>"$BUILD_STATE/log"
+[ -s "$2" ] || printf nothing >"$2"
 `
 
 // The ways in which an image can name generated files.
@@ -189,8 +190,8 @@ func TestNinjaSeesOtherBuilds(t *testing.T) {
 	l := newLate(t, "params: { version: 1 }\nconfig: { os: { hostname: 'v${version}' } }\n", "ninja")
 	for range 2 {
 		l.print("ninja")
-		l.gives("ninja -f images.ninja", "")
-		l.gives("tailor build --ic 'sh ic' --set version=2", "")
+		l.gives("ninja -f images.ninja", "nothing")
+		l.gives("tailor build --ic 'sh ic' --set version=2", "nothing")
 	}
 }
 
@@ -254,7 +255,7 @@ func TestManyGeneratedFiles(t *testing.T) {
 		l := newLate(t, "generated: ['dist/**']\n"+config, program)
 		l.run("mkdir dist; for i in $(seq 0 299); do : >dist/package$i-1.0-1.azl3.x86_64.rpm; done")
 		l.print(program)
-		l.gives(program+" -f images."+program, "")
+		l.gives(program+" -f images."+program, "nothing")
 		l.gives("echo new >dist/package299-1.0-1.azl3.x86_64.rpm; "+program+" -f images."+program, "new\n")
 	}
 }
@@ -274,7 +275,7 @@ func TestNinjaFindsRules(t *testing.T) {
 	}
 	l := newLate(t, lateDir, "ninja")
 	l.print("ninja")
-	l.gives("ninja -f images.ninja", "") // a directory needs no rule
+	l.gives("ninja -f images.ninja", "nothing") // a directory needs no rule
 }
 
 // TestNinjaLeavesLaterRulesAlone has rules that depend on an image, by its path and by its slug.
@@ -314,7 +315,7 @@ func TestMakeVariableIsNoFlag(t *testing.T) {
 	l := newLate(t, lateDir, "make")
 	l.print("make")
 	l.put("Makefile", "include images.make\ng_amd64_cosi: override MAKEFLAGS = DEBUG=1\n")
-	l.gives("make", "")
+	l.gives("make", "nothing")
 	l.expect("make DEBUG=1 -I /Build", 0, nil)
 }
 
@@ -327,7 +328,7 @@ func TestPackedDirectory(t *testing.T) {
 	b.put("setup/image.yaml", "name: setup\nbase: { path: ../base }\n"+
 		"config: { os: { additionalDirs: [{ source: ../artifacts/boot, destination: /boot }] } }\n")
 	b.put("ic", `until [ "$1" = --output-image-file ]; do shift; done
-		case $2 in *boot) mkdir "$2" && touch "$2/$(cat base)" ;; *) ls out/artifacts/boot >"$2" ;; esac`)
+		case $2 in *boot) mkdir "$2" && cp base "$2/$(cat base)" ;; *) ls out/artifacts/boot >"$2" ;; esac`)
 	for _, name := range []string{"kernel\n", "initrd\n"} {
 		b.put("base", name)
 		b.run("tailor build --ic 'sh ic'")
