@@ -2,7 +2,6 @@ package exported
 
 import (
 	"bytes"
-	"cmp"
 	"iter"
 	"maps"
 	"path"
@@ -74,30 +73,6 @@ func (s *step) mergedFrom(f *Finding, at *version, part threeway.Locator) *versi
 		}
 	}
 	return nil
-}
-
-// overridesBranch reports whether s combined branches of which one had changed part in the config of f, to another
-// value than the sources give. That change may have been an edit, which the merged sources would silently undo.
-func (s *step) overridesBranch(f *Finding, part threeway.Locator) bool {
-	isOverridden := func(from, to string) bool {
-		before := s.h.versionAt(from, f.Path).config()
-		after := s.h.versionAt(to, f.Path).config()
-		return before != nil && after != nil &&
-			!yamltree.Equal(part(before), part(after)) && !yamltree.Equal(part(after), part(f.sources))
-	}
-	original := ""
-	for m := range s.mergesFor(f.image()) {
-		original = cmp.Or(original, m.changes[0].to)
-		if m.changes[0].to != original { // an older commit may have made the same change by chance
-			break
-		}
-		for _, c := range m.changes {
-			if isOverridden(c.from, c.to) || isOverridden(c.from, m.onto) {
-				return true
-			}
-		}
-	}
-	return false
 }
 
 // isCleanMerge reports whether the sources of img in s are what git makes of its two parents without a conflict. Unlike
