@@ -53,15 +53,13 @@ func (s *step) overridesBranch(f *Finding, part threeway.Locator) bool {
 
 // gotValueBetween reports whether the config of f got its present value in part between two of its versions.
 func (f *Finding) gotValueBetween(before, after *yamltree.Node, part threeway.Locator) bool {
-	old := part(before)
-	if yamltree.Equal(old, part(after)) || !yamltree.Equal(part(after), part(f.doc.Root)) {
+	old, now := part(before), part(after)
+	if yamltree.Equal(old, now) || !yamltree.Equal(now, part(f.doc.Root)) {
 		return false
 	}
-	if part(after) != nil || yamltree.Equal(old, part(f.sources)) {
-		return true
-	}
 	// For a new list item, part may find the item that it replaces in only one version, although both have that.
-	return occurrences(after, old) < occurrences(before, old)
+	isChanged := func(value *yamltree.Node) bool { return occurrences(before, value) != occurrences(after, value) }
+	return yamltree.Equal(old, part(f.sources)) || isChanged(old) || isChanged(now)
 }
 
 // occurrences counts the values in root that are equal to value.
