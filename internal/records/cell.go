@@ -84,7 +84,7 @@ func (c Cell) Names() []string { return c.namesBefore(recordSuffix) }
 func (c Cell) Leftovers() []string { return c.namesBefore(leftoverSuffix) }
 
 func (c Cell) namesBefore(suffix string) (names []string) {
-	for _, file := range namesIn(c.Dir()) {
+	for _, file := range NamesIn(c.Dir()) {
 		if name, ok := strings.CutSuffix(file, suffix); ok && filepath.IsLocal(name) && name != "." && !IsBuildState(name) {
 			names = append(names, name)
 		}

@@ -83,8 +83,8 @@ func (d Dir) CachedSums(name string) []string {
 
 // Cells returns the cells whose builds have at least started, sorted by slug.
 func (d Dir) Cells() []Cell {
-	slugs := namesIn(d.CellDirs())
-	for _, name := range namesIn(d.Records()) { // earlier releases wrote only these
+	slugs := NamesIn(d.CellDirs())
+	for _, name := range NamesIn(d.Records()) { // earlier releases wrote only these
 		if !slices.Contains(slugs, name) && d.Cell(name).LastRecord().Exists() {
 			slugs = append(slugs, name)
 		}
@@ -124,8 +124,8 @@ func ImageAround(files fs.FS, name string) (image, slug string) {
 	return "", ""
 }
 
-// namesIn returns the sorted names in a directory, which may be missing.
-func namesIn(dir string) []string {
+// NamesIn returns the sorted names in a directory, which may be missing.
+func NamesIn(dir string) []string {
 	entries, _ := os.ReadDir(dir)
 	names := make([]string, len(entries))
 	for i, e := range entries {
@@ -136,7 +136,7 @@ func namesIn(dir string) []string {
 
 // pathsIn returns the paths of the entries of dir whose names are wanted.
 func pathsIn(dir string, isWanted func(name string) bool) []string {
-	return relpath.JoinAll(dir, slices.DeleteFunc(namesIn(dir), func(name string) bool { return !isWanted(name) }))
+	return relpath.JoinAll(dir, slices.DeleteFunc(NamesIn(dir), func(name string) bool { return !isWanted(name) }))
 }
 
 // readText returns the content of a file, or "" if it cannot be read.

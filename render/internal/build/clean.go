@@ -195,7 +195,7 @@ func (c *cleaner) needsRecord(image *recordedImage) bool {
 // deleteLogs deletes the logs of slug and those of its clones.
 func (c *cleaner) deleteLogs(ctx context.Context, slug string) {
 	log := logFile(c.Images, c.Logs, slug)
-	for _, name := range namesIn(filepath.Dir(log)) {
+	for _, name := range records.NamesIn(filepath.Dir(log)) {
 		plain := records.WithoutCloneMark(name)
 		if plain == filepath.Base(log) || plain == filepath.Base(debugLogBeside(log)) {
 			c.delete(ctx, filepath.Join(filepath.Dir(log), name))
@@ -234,7 +234,7 @@ func (c *cleaner) noteUnverified() {
 	if !c.deletesAll() || c.report.HasErrors() {
 		return
 	}
-	unknown := slices.DeleteFunc(namesIn(c.Images), func(name string) bool {
+	unknown := slices.DeleteFunc(records.NamesIn(c.Images), func(name string) bool {
 		path := filepath.Join(c.Images, name)
 		return name[0] == '.' || !c.remains(path) || slices.Contains(c.unverified, path)
 	})

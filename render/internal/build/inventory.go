@@ -2,7 +2,6 @@ package build
 
 import (
 	"context"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"runtime"
@@ -121,14 +120,4 @@ func (c *cleaner) verify(ctx context.Context, images []*recordedImage, cells []*
 		image.isLeftover = slices.Contains(image.cell.leftovers, image.name) &&
 			!slices.ContainsFunc(cells, func(other *recordedCell) bool { return isOwn(other, path) })
 	})
-}
-
-// namesIn returns the sorted names in a directory, which may be missing.
-func namesIn(dir string) []string {
-	entries, _ := os.ReadDir(dir)
-	names := make([]string, len(entries))
-	for i, e := range entries {
-		names[i] = e.Name()
-	}
-	return names
 }

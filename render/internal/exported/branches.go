@@ -1,7 +1,6 @@
 package exported
 
 import (
-	"cmp"
 	"slices"
 
 	"tailor/internal/threeway"
@@ -33,17 +32,19 @@ func (s *step) overridesBranch(f *Finding, part threeway.Locator) bool {
 		after := s.h.versionAt(to, f.Path).config()
 		return before != nil && after != nil && f.gotValueBetween(before, after, part)
 	}
-	original := ""
+	var firstBases []string
 	for m := range s.mergesFor(f.image()) {
-		original = cmp.Or(original, m.changes[0].to)
-		if m.changes[0].to != original { // an older commit may have made the same change by chance
-			break
-		}
 		for _, c := range m.changes {
+			bases := cached(s.bases, c.to, func() []string { return s.h.repo.MergeBases(s.h.ctx, m.onto, c.to) })
+			if firstBases == nil {
+				firstBases = bases
+			}
+			if m.isCopy && !slices.Equal(bases, firstBases) { // an older branch may have made the same change by chance
+				continue
+			}
 			// The parent of a copied commit may have changes that m.onto never had, so the merge base must differ too.
-			sinceBase := func(base string) bool { return isOverridden(base, m.onto) }
-			if isOverridden(c.from, c.to) ||
-				sinceBase(c.from) && slices.ContainsFunc(s.h.repo.MergeBases(s.h.ctx, m.onto, c.to), sinceBase) {
+			changedSince := func(commit string) bool { return isOverridden(commit, m.onto) }
+			if isOverridden(c.from, c.to) || changedSince(c.from) && slices.ContainsFunc(bases, changedSince) {
 				return true
 			}
 		}

@@ -17,6 +17,7 @@ type step struct {
 	parents []string
 
 	merges     map[*render.Image][]*merge      // cache of recordedMerges
+	bases      map[string][]string             // the merge bases of the first parent and each other commit
 	candidates map[*render.Image][]candidate   // cache of candidatesFor
 	clean      map[*render.Image]bool          // cache of isCleanMerge
 	mainline   map[*render.Image][][]string    // cache of earlierChanges
@@ -39,6 +40,7 @@ func (h *history) stepOf(v *version) *step {
 		h.steps[commit] = &step{
 			h: h, commit: commit, parents: parents,
 			merges:     map[*render.Image][]*merge{},
+			bases:      map[string][]string{},
 			clean:      map[*render.Image]bool{},
 			candidates: map[*render.Image][]candidate{},
 			mainline:   map[*render.Image][][]string{},
