@@ -35,6 +35,9 @@ func (s *step) overridesBranch(f *Finding, part threeway.Locator) bool {
 	var firstBases []string
 	for m := range s.mergesFor(f.image()) {
 		for _, c := range m.changes {
+			if isOverridden(c.from, c.to) {
+				return true
+			}
 			bases := cached(s.bases, c.to, func() []string { return s.h.repo.MergeBases(s.h.ctx, m.onto, c.to) })
 			if firstBases == nil {
 				firstBases = bases
@@ -44,7 +47,7 @@ func (s *step) overridesBranch(f *Finding, part threeway.Locator) bool {
 			}
 			// The parent of a copied commit may have changes that m.onto never had, so the merge base must differ too.
 			changedSince := func(commit string) bool { return isOverridden(commit, m.onto) }
-			if isOverridden(c.from, c.to) || changedSince(c.from) && slices.ContainsFunc(bases, changedSince) {
+			if changedSince(c.from) && slices.ContainsFunc(bases, changedSince) {
 				return true
 			}
 		}
